@@ -63,10 +63,14 @@ export function closes(
   { kind, name }: Pick<Note, "kind" | "name">,
 ): boolean {
   if (result.failure !== null) return false;
+  const hasProperty = result.properties.some(({ verdict }) => verdict !== "not-checked");
+  // Deadlocks and assertions are enough only if the spec has nothing else to test.
+  const hasOthers = run.declared.properties.length === 0 && (run.deadlockChecked || run.hasAssertions);
+  if (!hasProperty && !hasOthers) return false;
   // With any number of rounds, an added behaviour may take an action that the spec never enables. A premise has a real trace.
   const isExact = run.unlimitedRounds === undefined || (result.reduce?.rounds?.added ?? []).length === 0;
   if (kind === "never-enabled") return isExact && (result.coverage.actions[name]?.enabled ?? 0) > 0;
-  if (kind === "no-property") return result.properties.some(({ verdict }) => verdict !== "not-checked");
+  if (kind === "no-property") return hasProperty;
   const verdict = result.properties.find((property) => property.name === name)?.verdict;
   return verdict === "violated" || (verdict === "holds" && judgementOf(result).sawAll);
 }
@@ -134,14 +138,20 @@ function isExempt(
   // The line `Faults` names the spec's own faults that are off.
   const budgets = bounds.filter(({ kind }) => kind === "fault");
   const off = budgets.filter(({ limit }) => limit === 0);
-  if (!action.fault || off.length === 0) return false;
-  const blocking: readonly string[] = whyNever?.[action.name]?.match(/[^\s(]+(?==0[,)])/g) ?? [];
-  return off.length === budgets.length || off.some(({ name }) => blocking.includes(name));
+  const blocks = (why: string | undefined, budget: string): boolean =>
+    why?.match(/[^\s(]+(?==0[,)])/g)?.includes(budget) === true;
+  if (off.some(({ name }) => blocks(whyNever?.[action.name], name))) return true;
+  if (!action.fault || off.length === 0 || off.length < budgets.length) return false;
+  // Its guard is false, so the search has not seen its budget. A helper may spend one that no other action has tried.
+  const reasons = Object.values(whyNever ?? {});
+  return action.needsBudget === true || off.some(({ name }) => !reasons.some((why) => blocks(why, name)));
 }
 
-export function neverEnabledOf({ declared }: RunInfo, result: SearchResult): Note[] {
+export function neverEnabledOf({ declared, startAfter = [] }: RunInfo, result: SearchResult): Note[] {
   const { coverage, specWarnings, whyNever } = result;
-  const exempt = declared.actions.filter((action) => isExempt(action, result));
+  const isGiven = (name: string): boolean =>
+    startAfter.some((step) => step.startsWith(name) && /^($|[\s(])/.test(step.slice(name.length)));
+  const exempt = declared.actions.filter((action) => isGiven(action.name) || isExempt(action, result));
   return Object.keys(coverage.actions)
     .filter((name) => coverage.actions[name].enabled === 0 && !exempt.some((one) => one.name === name))
     .map((name) => {
