@@ -10,7 +10,7 @@ import type { CheckReport } from "../../src/report/formats/json.ts";
 import { cached } from "../../src/util/maps.ts";
 import { cleanEnvironment, dscheck, type Ran, ROOT, Scratch } from "../cli/binary.ts";
 import { COMPILER } from "../support/compiler.ts";
-import { smallOrLarge } from "../support/full.ts";
+import { IS_FULL, smallOrLarge } from "../support/full.ts";
 import { withoutProgress } from "../support/progress.ts";
 
 const VITEST = join(ROOT, "node_modules/vitest/vitest.mjs");
@@ -20,11 +20,18 @@ const GATE = "gate";
 
 const WITH_TYPES = { DSCHECK_TYPES: undefined };
 
+/** Undoes the test runner's setting, as no user has it. */
+const WITH_SIZES = { DSCHECK_ONE_MODEL: undefined };
+
+/** Further sizes cost about ten CPU seconds for each pass. So by default, only the full form and the samples that show them have them. */
+export interface Sampling {
+  readonly hasSizes?: boolean;
+}
+
 /** Large searches that pass. The lines that the manual shows are the same with two nodes, so only the full form has more. */
 export const LARGE_SAMPLES = [
   "specs/dqlite.ts --set requests=3 --set restart=0",
   "examples/paper/raft.ts --set maxTerm=any --faults restart=any,duplication=any",
-  "specs/consensus.ts --nodes 5 --set maxTerm=3 --faults restart=1 --reduce",
   "early-read.ts --set fixed=true",
   "early-ack.ts --set fixed=true",
 ];
@@ -33,12 +40,13 @@ export const LARGE_SAMPLES = [
  * Runs a command of the manual. A check gets one worker: a second one needs more CPU time, and may change which walk
  * fails first. One worker may need more than the default time for `--vary`.
  */
-function runSample(words: readonly string[], directory: string): Ran {
+function runSample(words: readonly string[], directory: string, { hasSizes }: Sampling): Ran {
   const isCheck = words[0] === "reproduce" || words[0]!.endsWith(".ts") || words.includes("--vary");
   const workers = isCheck && !words.includes("--workers") ? ["--workers", "1"] : [];
   const seconds = words.includes("--vary") ? ["--max-seconds", "240"] : [];
   const sized = LARGE_SAMPLES.includes(words.join(" ")) ? smallOrLarge(withTwoNodes(words), words) : words;
-  return dscheck([...sized, ...workers, ...seconds], directory, WITH_TYPES);
+  const environment = { ...WITH_TYPES, ...((hasSizes || IS_FULL) && WITH_SIZES) };
+  return dscheck([...sized, ...workers, ...seconds], directory, environment);
 }
 
 function withTwoNodes(words: readonly string[]): readonly string[] {
@@ -49,14 +57,17 @@ function withTwoNodes(words: readonly string[]): readonly string[] {
 const samplesInRoot = new Map<string, Ran>();
 
 /** Runs a command of the manual in the repository's root. Tests that need the same command share one run. */
-export function sampleInRoot(words: readonly string[]): Ran {
-  return cached(samplesInRoot, JSON.stringify(words), () => runSample(words, ROOT));
+export function sampleInRoot(words: readonly string[], sampling: Sampling = {}): Ran {
+  const key = JSON.stringify([words, sampling.hasSizes === true]);
+  return cached(samplesInRoot, key, () => runSample(words, ROOT, sampling));
 }
 
 export class DocumentProject {
   readonly #scratch = new Scratch();
+  readonly #sampling: Sampling;
 
-  constructor(text: string) {
+  constructor(text: string, sampling: Sampling = {}) {
+    this.#sampling = sampling;
     const modules = join(this.#scratch.directory, "node_modules");
     mkdirSync(modules);
     symlinkSync(ROOT, join(modules, "dscheck"), "junction");
@@ -145,7 +156,8 @@ export class DocumentProject {
 
   /** The JSON report of a check. */
   check(words: readonly string[]): CheckReport {
-    return JSON.parse(dscheck([...words, "--format", "json"], this.#scratch.directory).stdout);
+    const environment = this.#sampling.hasSizes ? WITH_SIZES : {};
+    return JSON.parse(dscheck([...words, "--format", "json"], this.#scratch.directory, environment).stdout);
   }
 
   /**
@@ -155,8 +167,11 @@ export class DocumentProject {
    */
   #outputOf(words: readonly string[], before: string): string {
     const directory = this.#directoryFor(words[0] === "diff" ? words[1]! : words[0]!);
+    const sampling = /^Sizes /m.test(before) ? { hasSizes: true } : this.#sampling;
     const { stdout, stderr } =
-      directory === ROOT ? sampleInRoot(this.#withReportsInProject(words)) : runSample(words, directory);
+      directory === ROOT
+        ? sampleInRoot(this.#withReportsInProject(words), sampling)
+        : runSample(words, directory, sampling);
     expect(withoutProgress(stderr)).toBe("");
     const time = /^Time .*\n(?: .*\n)*/m;
     const [known] = time.exec(before) ?? [];

@@ -33,6 +33,9 @@ const OTHERS = [
   ...CHAPTERS,
 ];
 
+/** The commands of these pages always search several sizes, as a user's do. */
+const WITH_SIZES = ["README.md", "docs/commands/LARGE-MODELS.md"];
+
 const SEARCHES_MS = 400_000;
 
 /** Output that is compared: of commands that end by themselves. */
@@ -43,8 +46,8 @@ const MARK = /^<!-- [a-z-]+ -->$/m;
 
 describe.each(
   pages.filter(({ name, text }) => !OTHERS.includes(name) && (SAMPLE.test(text) || MARK.test(text))),
-)("$name", { tags: "costly" }, ({ file, text }) => {
-  const project = new DocumentProject(text);
+)("$name", { tags: "costly" }, ({ name, file, text }) => {
+  const project = new DocumentProject(text, { hasSizes: WITH_SIZES.includes(name) });
   afterAll(() => project.remove());
 
   test("its commands print what it says, and its tables are those of the specs", {
@@ -110,9 +113,13 @@ test("the code in FROM-A-PAPER.md is from the paper's Raft", () => {
 });
 
 test("the spec in README.md holds once its votes are persistent", ({ onTestFinished }) => {
-  const project = new DocumentProject(pages[0]!.text.replace("persistent: false", "persistent: true"));
+  const project = new DocumentProject(pages[0]!.text.replace("persistent: false", "persistent: true"), {
+    hasSizes: true,
+  });
   onTestFinished(() => project.remove());
-  expect(project.check(["election.ts", "--faults", "restart=1"]).verdict).toBe("holds-within");
+  const { exitCode, sizes } = project.check(["election.ts", "--workers", "1"]);
+  expect(exitCode).toBe(0);
+  expect(sizes!.rows).toContainEqual(expect.objectContaining({ label: "restart=1", outcome: "holds" }));
 });
 
 test("the driver in REAL-CODE.md is the one that its commands run", () => {

@@ -15,7 +15,7 @@ test("the commands print what the chapters show, and each chapter's files compil
   tags: "costly",
   timeout: 400_000,
 }, async ({ onTestFinished }) => {
-  const project = new DocumentProject(chapters.map(({ text }) => text).join("\n"));
+  const project = new DocumentProject(chapters.map(({ text }) => text).join("\n"), { hasSizes: true });
   onTestFinished(() => project.remove());
   project.init();
   for (const { name, text } of chapters) {

@@ -3,17 +3,18 @@ import type { Command } from "../../options/option-table.ts";
 
 /** The arguments and the purpose of each example of the overview. */
 export const FIRST_EXAMPLES: readonly (readonly [string, string])[] = [
-  ["specs/raft.ts --nodes 3", "check Raft with three servers"],
+  ["specs/raft.ts --nodes 3", "check Raft in several sizes"],
   ["specs/zab.ts --faults restart=1", "check Zab with a restart"],
   ["my.ts --watch", "check again after each save"],
-  ["my.ts --simulate --vary", "look for a bug of unknown size"],
+  ["my.ts --simulate --vary", "look for a bug in much larger sizes"],
   ["reproduce mallory-11", "show a published bug of dqlite"],
   ["ci --base main", "gate a change of the specs"],
 ];
 
 /** The command, the arguments and the purpose of each other example. */
 export const EXAMPLES: readonly (readonly [Command, string, string])[] = [
-  ["check", "specs/raft.ts --nodes 3", "check with three servers"],
+  ["check", "specs/raft.ts --nodes 3", "check the sizes with up to three servers"],
+  ["check", "specs/raft.ts --nodes 3 --one-model", "check only one size"],
   ["check", "my.ts --watch", "check again after each save"],
   ["check", "specs/raft.ts --faults restart=1,loss=2", "check with faults"],
   ["check", "my.ts --faults crash=2 --minimal-faults", "find the fewest faults that violate a property"],

@@ -23,6 +23,10 @@ const AFTER_TLA = `- **An action.** Add it to the next-state relation. Some chec
 - **A message.** Add it to the type invariant, and add an action that receives it.
 - **A property.** List it in the \`.cfg\` file, or no check covers it. Break the spec once, to see the property fail.`;
 
+function sizesText(spec: string, run: string): string {
+  return `A check of the gate searches one size of its spec. \`${run} dscheck ${posixWord(spec)}\` searches several.\n`;
+}
+
 /** `run` starts a command of a package, such as `npx`. */
 export function readmeText({ spec, purposes }: Start, run: string): string {
   return `# Checks of the specs
@@ -41,7 +45,7 @@ ${run} dscheck ci --base main
 ${purposes.map(({ name, purpose }) => `| ${escaped(name)} | ${purpose} |`).join("\n")}
 
 A search covers every behaviour within its bounds. Random walks go further, but can miss a bug.
-
+${isTla(spec) ? "" : sizesText(spec, run)}
 ## After you add something
 
 ${isTla(spec) ? AFTER_TLA : AFTER_TYPESCRIPT}
