@@ -74,23 +74,33 @@ async function searchPlanned(
   main: RunningRow | null,
   cancelling: AbortSignal,
 ): Promise<EndedRow[]> {
-  let rows: EndedRow[];
-  if (!("options" in row)) rows = [row];
-  else if (row.role === "main") rows = await searchMainSize(runner, main ?? runner.start(row), cancelling);
-  else rows = [await runner.start(row, cancelling).done.catch((error) => afterRefusal(runner, row, error))];
+  const rows =
+    "options" in row
+      ? await searchRow(runner, row, main, cancelling).catch((error) => [afterRefusal(runner, row, error)])
+      : [row];
   if (!cancelling.aborted) for (const one of rows) runner.announce(one);
   return rows;
 }
 
+async function searchRow(
+  runner: RowRunner,
+  row: Row,
+  main: RunningRow | null,
+  cancelling: AbortSignal,
+): Promise<EndedRow[]> {
+  if (row.role === "main") return searchMainSize(runner, main ?? runner.start(row), cancelling);
+  return [await runner.start(row, cancelling).done];
+}
+
 /** The spec may refuse an entry together with the command's other values. An entry that is wrong by itself is an error. */
-function afterRefusal({ asked }: RowRunner, { name, options }: Row, error: unknown): SkippedRow {
+function afterRefusal({ asked }: RowRunner, { role, name, options }: Row, error: unknown): SkippedRow {
   const { code, message } = errorData(error);
-  if (code === EXIT.internal || code === EXIT.system || code === EXIT.interrupted) throw error;
   const parameters = valuesOf(options.parameters);
-  const addsToEntry =
-    asked.parameters.some((one) => one.name !== "nodes") || asked.search.properties !== null;
-  if (addsToEntry)
-    return { role: "declared", ...(name !== undefined && { name }), parameters, because: message };
+  const skipped = { role, ...(name !== undefined && { name }), parameters, because: message };
+  if (code === EXIT.stopped) return skipped;
+  if (role === "main" || (code !== EXIT.assumption && code !== EXIT.option)) throw error;
+  if (asked.parameters.some((one) => one.name !== "nodes") || asked.search.properties !== null)
+    return skipped;
   throw new UserError(EXIT.spec, `the entry ${JSON.stringify(name ?? parameters)} of checks: ${message}`);
 }
 

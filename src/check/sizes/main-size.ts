@@ -116,7 +116,10 @@ async function race(
   });
   const { memoryBytesMax } = runner.asked.search;
   const givesWay = await ordinary.until(
-    (now) => patience !== null && !mayEnd(now, Math.min(patience, runner.secondsLeft), memoryBytesMax),
+    (now) =>
+      patience !== null &&
+      now.found === undefined &&
+      !mayEnd(now, Math.min(patience, runner.secondsLeft), memoryBytesMax),
   );
   if (givesWay) ordinary.cancel();
   const own = await ordinary.done;

@@ -26,7 +26,16 @@ import { answerOr } from "../trials/tried.ts";
 import { isLarge } from "./forecast.ts";
 import { type Lane, Lanes } from "./lanes.ts";
 import { listedRow, valuesInWords } from "./listed-row.ts";
-import { type EndedRow, type Row, type SearchedRow, type Size, skippedRow, valuesOf } from "./row.ts";
+import {
+  type EndedRow,
+  isRequired,
+  type Row,
+  type SearchedRow,
+  type Size,
+  skippedRow,
+  stopOf,
+  valuesOf,
+} from "./row.ts";
 import { RunningRow } from "./running-row.ts";
 import { WorkLimit } from "./work-limit.ts";
 
@@ -61,6 +70,8 @@ export class RowRunner {
   readonly #announced = new Set<EndedRow>();
   readonly #explained = new Map<SearchResult, Promise<SearchResult>>();
   readonly #profiles = new Map<string, Promise<Profile | null>>();
+  /** Set once a required row has stopped. Further rows need not begin only to report the same limit. */
+  #lacksVerdict = false;
 
   constructor(spec: SpecToCheck, setting: RowSetting) {
     this.asked = spec.options;
@@ -151,12 +162,12 @@ export class RowRunner {
     this.#running.push(running);
     try {
       if (running.isCancelled) throw new UserError(EXIT.interrupted, "interrupted");
+      if (this.#lacksVerdict && !this.hasTime)
+        throw new UserError(EXIT.stopped, "the command has stopped before it");
       const searched = await this.#search(row, running, lane);
-      const { stopped, violations, unconfirmed } = searched.result;
-      // The limit has come within the level of a failure. The row's command would complete that level.
-      const isCut = stopped?.by === "states" && (violations.length > 0 || unconfirmed !== undefined);
+      this.#lacksVerdict ||= isRequired(row) && !running.isCancelled && stopOf(searched) !== undefined;
       const { workMax, ...unlimited } = row;
-      return isCut && workMax !== undefined ? await this.#search(unlimited, running, lane) : searched;
+      return isCutAtFailure(searched) ? await this.#search(unlimited, running, lane) : searched;
     } finally {
       this.#running.splice(this.#running.indexOf(running), 1);
       lane.end();
@@ -250,4 +261,14 @@ export class RowRunner {
       throw new UserError(EXIT.rule, options.plan.givenUp.reduce ?? "--reduce does not apply");
     };
   }
+}
+
+/** Whether the limit on work has come within the level of a failure. The row's command would complete that level. */
+function isCutAtFailure({
+  workMax,
+  options,
+  result: { stopped, violations, unconfirmed },
+}: SearchedRow): boolean {
+  const hasFailed = violations.length > 0 || unconfirmed !== undefined;
+  return workMax !== undefined && stopped?.by === "states" && hasFailed && !options.search.keepGoing;
 }
