@@ -16,7 +16,7 @@ import {
   type SkippedRow,
   valuesOf,
 } from "./row.ts";
-import type { RowRunner } from "./row-runner.ts";
+import { NotBegun, type RowRunner } from "./row-runner.ts";
 import type { RunningRow } from "./running-row.ts";
 
 interface Planned extends Pick<DeclaredCheck, "values"> {
@@ -97,7 +97,7 @@ function afterRefusal({ asked }: RowRunner, { role, name, options }: Row, error:
   const { code, message } = errorData(error);
   const parameters = valuesOf(options.parameters);
   const skipped = { role, ...(name !== undefined && { name }), parameters, because: message };
-  if (code === EXIT.stopped) return skipped;
+  if (error instanceof NotBegun) return { ...skipped, isNotBegun: true };
   if (role === "main" || (code !== EXIT.assumption && code !== EXIT.option)) throw error;
   if (asked.parameters.some((one) => one.name !== "nodes") || asked.search.properties !== null)
     return skipped;

@@ -57,6 +57,9 @@ export interface RowSetting extends Pick<Surroundings, "path" | "searchOnce" | "
   readonly hooks: RowHooks;
 }
 
+/** The error of a row that was still waiting when the time ran out, or at an interrupt. */
+export class NotBegun extends UserError {}
+
 export class RowRunner {
   readonly asked: CheckedOptions;
   readonly lanes: Lanes;
@@ -162,10 +165,10 @@ export class RowRunner {
     this.#running.push(running);
     try {
       if (running.isCancelled) throw new UserError(EXIT.interrupted, "interrupted");
-      if (this.#lacksVerdict && !this.hasTime)
-        throw new UserError(EXIT.stopped, "the command has stopped before it");
+      if (this.#lacksVerdict) throw new NotBegun(EXIT.stopped, "the command has stopped before it");
       const searched = await this.#search(row, running, lane);
-      this.#lacksVerdict ||= isRequired(row) && !running.isCancelled && stopOf(searched) !== undefined;
+      this.#lacksVerdict ||=
+        isRequired(row) && !running.isCancelled && !this.hasTime && stopOf(searched) !== undefined;
       const { workMax, ...unlimited } = row;
       return isCutAtFailure(searched) ? await this.#search(unlimited, running, lane) : searched;
     } finally {

@@ -43,6 +43,8 @@ export interface SkippedRow
   readonly because: string;
   /** Set if the search has not begun, because the spec does not accept the values. */
   readonly isRefusedBySpec?: true;
+  /** Set if the command has stopped before this required row. It then cannot pass. */
+  readonly isNotBegun?: true;
 }
 
 export type EndedRow = SearchedRow | SkippedRow;

@@ -9,6 +9,7 @@
  */
 import { judgementOf } from "../../report/conclusion.ts";
 import type { RunInfo } from "../../report/run-info.ts";
+import type { SearchResult } from "../../search/result.ts";
 import { withoutVerdict } from "../../simulate/outcome.ts";
 import { decidingRow, mainRow, sizesOf } from "./decide.ts";
 import { searchDeclared, usesChecks } from "./declared.ts";
@@ -53,21 +54,21 @@ function reportedRow(runner: RowRunner, rows: readonly EndedRow[]): SearchedRow 
   const deciding = decidingRow(rows);
   const sizes = sizesOf(rows, deciding, runner.asked);
   if (rows.length === 1 && sizes.doubts.length === 0 && runner.asked.sizes === "one") return deciding;
+  const result = judgementOf(deciding.result).isPass
+    ? passOfAll(runner, rows, deciding.result)
+    : deciding.result;
+  return { ...deciding, run: { ...deciding.run, sizes }, result };
+}
+
+/** The main size has passed. That is no verdict after an interrupt, or while a required row has not begun. */
+function passOfAll(runner: RowRunner, rows: readonly EndedRow[], pass: SearchResult): SearchResult {
   const peakBytes = Math.max(...rows.filter(isSearched).map(({ result }) => result.memory.peakBytes));
-  const whole = { ...deciding.result, memory: { ...deciding.result.memory, peakBytes } };
-  const isCutShort = runner.isInterrupted && judgementOf(whole).isPass;
-  const stopped = {
-    by: "interrupt",
-    message: "interrupted while other sizes were searched",
+  const whole = { ...pass, memory: { ...pass.memory, peakBytes } };
+  if (!runner.isInterrupted && rows.every((row) => isSearched(row) || !row.isNotBegun)) return whole;
+  const by = runner.isInterrupted ? "interrupt" : "seconds";
+  return withoutVerdict(whole, {
+    by,
+    message: "stopped while other sizes were searched; no verdict",
     growing: "",
-  } as const;
-  return {
-    ...deciding,
-    run: { ...deciding.run, sizes },
-    result: isCutShort
-      ? withoutVerdict(whole, stopped)
-      : deciding.role === "bug-finder"
-        ? deciding.result
-        : whole,
-  };
+  });
 }
