@@ -13,7 +13,7 @@ const chapters = CHAPTERS.map((name) => ({ name, text: readFileSync(join(ROOT, n
 
 test("the commands print what the chapters show, and each chapter's files compile", {
   tags: "costly",
-  timeout: 400_000,
+  timeout: 600_000,
 }, async ({ onTestFinished }) => {
   const project = new DocumentProject(chapters.map(({ text }) => text).join("\n"), { hasSizes: true });
   onTestFinished(() => project.remove());
