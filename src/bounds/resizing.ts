@@ -2,7 +2,7 @@
 import type { Spec } from "../spec/define-spec.ts";
 import { isStandardFault } from "../spec/faults/index.ts";
 import { declaresPersistence } from "../spec/faults/restart.ts";
-import { hasWord } from "../spec/source-facts.ts";
+import { computesWith, hasWord } from "../spec/source-facts.ts";
 import { mentionsRounds } from "../spec/unlimited/parameters.ts";
 import { declaredWith, type ParameterValues, type SizedModel, startableWith } from "./declare.ts";
 import { limitsOf, Sizes } from "./sizes.ts";
@@ -19,8 +19,8 @@ export interface Resizing {
   readonly step: number | null;
   /** The lowest value for a smaller model. The spec accepts the lowest values of all parameters together. */
   readonly lowest: number;
-  /** The highest value for a smaller model. It is `value`, unless that is "any". */
-  readonly highest: number;
+  /** `value`, or a small number in place of "any". */
+  readonly usual: number;
   /** Another parameter that may have to change with this one, such as the size of a quorum. */
   readonly tiedTo?: string;
 }
@@ -33,6 +33,22 @@ const LOWEST = { bound: 1, rounds: 2, fault: 1, cluster: 3, ids: 1 };
 
 /** A spec may refuse a range of low values, but a budget of millions is not tried value by value. */
 const TRIED_VALUES_MAX = 8;
+
+/** A cluster of any size recovers from these. */
+const PASSING_FAULTS = [
+  "restart",
+  "powerLoss",
+  "pause",
+  "partition",
+  "isolation",
+  "oneWayPartition",
+  "disconnect",
+  "loss",
+  "duplication",
+];
+
+/** No protocol is safe with any number of such faults. */
+const BYZANTINE = /byzantine|traitor|malicious|faulty|equivocat/i;
 
 interface Classified extends Pick<Resizing, "name" | "value" | "limits"> {
   /** Null for any other integer. dscheck cannot know what it means, and leaves it alone. */
@@ -53,29 +69,34 @@ export function resizingsOf(spec: Spec, given: SizedModel): Resizing[] {
   const others = all.filter(({ role, value }) => role === null && value !== 0).map(({ name }) => name);
   const sizes = new Sizes(spec, given.parameters, given.model);
   const tiedTo = others.find((name) => sizes.mayBeQuorum(name));
+  const needNodes = [...others, ...all.filter(isLastingFault).map(({ name }) => name)];
+  const resizings: Resizing[] = [];
   let smallest = given.parameters;
-  return (["bound", "fault", "ids", "cluster"] as const).flatMap((role) =>
-    all
-      .filter((one) => one.role === role)
-      .map(({ name, value, limits }): Resizing => {
-        const highest = Number.isFinite(value) ? value : standInForAny(spec, name, role);
-        const floor =
-          role === "cluster" ? clusterFloor(spec, given, name, others) : floorOf(spec, name, role);
-        const lowest = lowestAccepted(spec, smallest, name, [floor, highest]);
-        if (name in smallest) smallest = { ...smallest, [name]: lowest };
-        const step = stepOf(spec, given, { name, role, value });
-        return {
-          name,
-          role,
-          value,
-          limits,
-          step,
-          lowest,
-          highest,
-          ...(role === "cluster" && tiedTo && { tiedTo }),
-        };
-      }),
-  );
+  for (const role of ["bound", "fault", "ids", "cluster"] as const)
+    for (const { name, value, limits } of all.filter((one) => one.role === role)) {
+      const usual = Number.isFinite(value) ? value : standInForAny(spec, name, role);
+      const floor =
+        role === "cluster" ? clusterFloor(spec, given, name, needNodes) : floorOf(spec, name, role);
+      const lowest = lowestAccepted(spec, smallest, name, [floor, usual]);
+      if (name in smallest) smallest = { ...smallest, [name]: lowest };
+      const step = stepOf(spec, given, { name, role, value });
+      resizings.push({
+        name,
+        role,
+        value,
+        limits,
+        step,
+        lowest,
+        usual,
+        ...(role === "cluster" && tiedTo && { tiedTo }),
+      });
+    }
+  return resizings;
+}
+
+/** Whether a fault is on, and may take a node or its data away for good. Nothing is known about a spec's own fault. */
+function isLastingFault({ name, role, value }: Classified): boolean {
+  return role === "fault" && value > 0 && !PASSING_FAULTS.includes(name);
 }
 
 /** Returns the faults for which the spec has code, and which it therefore means to tolerate. */
@@ -135,6 +156,12 @@ function stepOf(
   if (!Number.isFinite(value) || spec.notTolerated.includes(name)) return null;
   if (role === "fault" && value === 0 && !(isStandardFault(name) && impliedFaults(given).includes(name)))
     return null;
+  // The amount of such a fault is an assumption of the protocol, like the f of 3f + 1.
+  if (role === "fault" && !isStandardFault(name)) {
+    const isAssumed =
+      hasWord(computesWith(name)) || BYZANTINE.test(`${name} ${spec.parameters[name].meaning}`);
+    if (isAssumed) return null;
+  }
   const isAccepted = (step: number): boolean =>
     startableWith(spec, { ...given.parameters, [name]: value + step }) !== null;
   return STEPS[role].find(isAccepted) ?? null;
@@ -146,10 +173,15 @@ function floorOf(spec: Spec, name: string, role: Resizing["role"]): number {
   return LOWEST[isRounds ? "rounds" : role];
 }
 
-/** Another integer may count traitors, or the members of a quorum. A correct protocol may then fail with fewer nodes. */
-function clusterFloor(spec: Spec, given: SizedModel, name: string, others: readonly string[]): number {
-  if (others.length === 0 && !hasWord("byzantineQuorum()")) return LOWEST.cluster;
-  const areUsual = others.every((other) => given.parameters[other] === spec.parameters[other].default);
+/**
+ * `needNodes` has the parameters with which a correct protocol may fail in a small cluster: lasting faults, and integers that
+ * may count traitors or the members of a quorum. Only the spec's defaults are known to fit together.
+ */
+function clusterFloor(spec: Spec, given: SizedModel, name: string, needNodes: readonly string[]): number {
+  if (needNodes.length === 0 && !hasWord("byzantineQuorum()")) return LOWEST.cluster;
+  const areUsual = needNodes.every(
+    (other) => given.parameters[other] === spec.parameterNamed(other)!.default,
+  );
   return Math.max(LOWEST.cluster, Number(areUsual ? spec.parameters[name].default : given.parameters[name]));
 }
 

@@ -30,7 +30,7 @@ export function withSizes(options: CheckedOptions): CheckedOptions {
   return { ...options, sizes: isOne || implying !== undefined ? "one" : "several" };
 }
 
-function isOneModelByDefault(): boolean {
+export function isOneModelByDefault(): boolean {
   const value = process.env.DSCHECK_ONE_MODEL ?? "";
   if (!["", "0", "1"].includes(value))
     throw wrongOption(`DSCHECK_ONE_MODEL: unknown value ${JSON.stringify(value)}; set it to 1, or remove it`);

@@ -54,6 +54,8 @@ export interface Declared {
   readonly properties: readonly {
     readonly name: string;
     readonly kind: PropertyResult["kind"];
+    /** Set if `m.guarantees` names it. */
+    readonly isGuarantee?: true;
     /** A one-line description; may be empty. */
     readonly meaning: string;
     readonly location: Place | null;

@@ -45,8 +45,11 @@ export function regressionAdvice(run: RunInfo, result: SearchResult, options: Ch
     ["faults", valuesOf(true)],
     ...others.map(([name, value]) => [name, JSON.stringify(value)] as const),
   ]);
-  const reason =
-    "To keep this size as a regression check, add this entry to the field checks of defineSpec. If the protocol is not meant for it, lower the parameter's max, or list the fault in notTolerated.";
+  const excluding =
+    role === "larger"
+      ? "lower the parameter's max, or list the fault in notTolerated"
+      : "raise the parameter's min";
+  const reason = `To keep this size as a regression check, add this entry to the field checks of defineSpec. If the protocol is not meant for it, ${excluding}.`;
   return [{ reason, commands: [entry ?? "{}"] }];
 }
 

@@ -243,9 +243,10 @@ export function declaredBy(model: Model): Declared {
       ...(action.receive?.type === null && { takesAnyMessage: true as const }),
       location,
     })),
-    properties: byName(model.properties).map(({ name, kind, meaning, location }) => ({
+    properties: byName(model.properties).map(({ name, kind, isGuarantee, meaning, location }) => ({
       name,
       kind,
+      ...(isGuarantee && { isGuarantee }),
       meaning,
       location,
     })),

@@ -7,7 +7,7 @@ import { commandFor, decisive } from "../../options/check-words.ts";
 import type { CheckedOptions } from "../../options/options.ts";
 import { withSelection } from "../../options/options.ts";
 import { keysText } from "../../options/repeat-keys.ts";
-import { implyingOneModel } from "../../options/several-sizes.ts";
+import { implyingOneModel, isOneModelByDefault } from "../../options/several-sizes.ts";
 import { isTla } from "../../options/tla-files.ts";
 import { unknownRun } from "../../report/formats/failed-run.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
@@ -36,20 +36,30 @@ export function describeRun(file: string, last: LastSearch, bundled: Bundle): Ru
   const hasLimits = found.stopped !== null && found.unconfirmed === undefined;
   const command = commandFor(
     file,
-    withModelOf(ofOneModel(repeating, info, hasLimits), info.parameters),
+    withModelOf(
+      ofOneModel(repeating, info, hasLimits, found.violations.length > 0 || found.failure !== null),
+      info.parameters,
+    ),
     hasLimits,
   );
   return { ...notebook.addedTo(info, found, bundled), ...remarks, command };
 }
 
-/** Adds `--one-model` if the printed command would otherwise search other sizes. */
-function ofOneModel(options: CheckedOptions, run: RunInfo, hasLimits: boolean): CheckedOptions {
+/** Adds `--one-model` if the printed command would otherwise search other sizes. A failure of the main size ends it. */
+function ofOneModel(
+  options: CheckedOptions,
+  run: RunInfo,
+  hasLimits: boolean,
+  hasFailed: boolean,
+): CheckedOptions {
   const { given, sizes } = options;
   const printed = { ...decisive(given), maxStates: hasLimits ? given.maxStates : undefined };
-  const hasSizes = run.declared.notation === undefined && run.implementation === undefined;
-  const isNeeded =
-    hasSizes && (sizes === "several" || run.checks !== undefined) && implyingOneModel(printed) === undefined;
-  return isNeeded ? { ...options, given: { ...given, oneModel: true } } : options;
+  if (run.declared.notation !== undefined || run.implementation !== undefined) return options;
+  const wouldContinue = sizes === "one" && !hasFailed && !isOneModelByDefault();
+  const isNeeded = sizes === "several" || run.checks !== undefined || wouldContinue;
+  return isNeeded && implyingOneModel(printed) === undefined
+    ? { ...options, given: { ...given, oneModel: true } }
+    : options;
 }
 
 export async function explainResult(

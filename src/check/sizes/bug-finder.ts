@@ -2,7 +2,16 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { fitting } from "../../options/changes.ts";
 import { decisive } from "../../options/check-words.ts";
-import { type EndedRow, hasFinding, isSearched, onlySafety, resized, type Size, stopOf } from "./row.ts";
+import {
+  type EndedRow,
+  hasFinding,
+  hasSafety,
+  isSearched,
+  onlySafety,
+  resized,
+  type Size,
+  stopOf,
+} from "./row.ts";
 import type { RowRunner } from "./row-runner.ts";
 
 /** Each turn takes twice as long as the one before, and has another seed. */
@@ -18,6 +27,7 @@ export async function findBug(
   cancelling: AbortSignal,
   wrapUp: AbortSignal,
 ): Promise<EndedRow[]> {
+  if (!size.run.deadlockChecked && !hasSafety(size)) return [];
   const { searchValues = {} } = (await runner.profileOf(size)) ?? {};
   const { continue: _, ...given } = size.run.deadlockChecked
     ? decisive(size.options.given)

@@ -4,7 +4,7 @@ import type { CheckedOptions } from "../../options/options.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import { closes, doubtsOf, isAbsence } from "../../report/doubts.ts";
 import { ACCEPTED, idOfNote, type Note } from "../../report/notes.ts";
-import type { Sizes } from "../../report/sizes.ts";
+import type { SizeRow, Sizes } from "../../report/sizes.ts";
 import { firstByKey } from "../../util/maps.ts";
 import { labelOf, listedRow } from "./listed-row.ts";
 import { doubtsOfOmitted } from "./omitted.ts";
@@ -44,10 +44,7 @@ function hasGoalThatNoRowReaches({ result }: SearchedRow, all: readonly Searched
 }
 
 export function sizesOf(rows: readonly EndedRow[], deciding: SearchedRow, asked: CheckedOptions): Sizes {
-  const listed = rows.map((row) => ({
-    ...listedRow(row, asked),
-    ...(row === deciding && { isReported: true as const }),
-  }));
+  const listed = rows.map((row) => (row === deciding ? reportedRow(deciding, asked) : listedRow(row, asked)));
   if (!judgementOf(deciding.result).isPass) return { rows: listed, settled: [], doubts: [] };
   const searched = rows.filter(isSearched);
   const own = doubtsOf(deciding.run, deciding.result);
@@ -80,4 +77,10 @@ function isSettled(doubt: Note, rows: readonly SearchedRow[]): boolean {
   if (doubt.kind === "unused" || doubt.kind === "unwritten") return rows.some(lacksIt);
   if (doubt.kind === "not-checked") return rows.some((row) => isRequired(row) && closes(row, doubt));
   return isAbsence(doubt) && rows.some((row) => closes(row, doubt));
+}
+
+/** A goal that a row has missed fails it only now that no other row has reached it. */
+function reportedRow(row: SearchedRow, asked: CheckedOptions): SizeRow {
+  const isUnreached = judgementOf(row.result).verdict === "unreached";
+  return { ...listedRow(row, asked), ...(isUnreached && { outcome: "unreached" }), isReported: true };
 }

@@ -4,6 +4,13 @@ import { type CheckedOptions, checkOptions, type RawOptions } from "../../option
 import type { RunInfo } from "../../report/run-info.ts";
 import type { DeclaredCheck } from "../../spec/checks.ts";
 import { asLimit } from "../../spec/faults/amounts.ts";
+import {
+  filterOf,
+  isNameList,
+  namesIn,
+  type PropertySelection,
+  selectedAmong,
+} from "../../spec/selection.ts";
 import { errorData } from "../../system/error-data.ts";
 import { EXIT, UserError } from "../../system/errors.ts";
 import { searchMainSize } from "./main-size.ts";
@@ -21,18 +28,20 @@ import type { RunningRow } from "./running-row.ts";
 
 interface Planned extends Pick<DeclaredCheck, "values"> {
   readonly row: Row | SkippedRow;
+  /** The options of an entry without those of the command. */
+  readonly alone?: CheckedOptions;
 }
 
-/** Whether the command leaves the sizes to the spec. It does not if it names a method, a size, or a value of an entry. */
-export async function usesChecks(runner: RowRunner, run: RunInfo): Promise<boolean> {
-  const { given, parameters } = runner.asked;
+/**
+ * Whether the command leaves the sizes to the spec. It does not if it names a method, a value of an entry, or a number other
+ * than `nodes`. Such a number is a size too, or may fit only the main size, as the f of 3f + 1 does.
+ */
+export function usesChecks({ given, parameters }: CheckedOptions, run: RunInfo): boolean {
   if (run.checks === undefined || given.reduce || given.skipIdle || run.unlimitedRounds) return false;
-  const named = parameters.map(({ name }) => name).filter((name) => name !== "nodes");
   const ofEntries = run.checks.flatMap(({ entry }) => Object.keys({ ...entry.parameters, ...entry.faults }));
-  if (named.some((name) => ofEntries.includes(name))) return false;
-  if (named.every((name) => typeof asLimit(run.parameters[name]) !== "number")) return true;
-  const profile = await runner.profileOf({ run, options: runner.asked });
-  return !profile?.resizings.some(({ name }) => named.includes(name));
+  const isSize = (name: string): boolean =>
+    ofEntries.includes(name) || typeof asLimit(run.parameters[name]) === "number";
+  return !parameters.some(({ name }) => name !== "nodes" && isSize(name));
 }
 
 /** Returns the rows in their declared order, up to the first that fails. `main` has begun already. */
@@ -46,7 +55,7 @@ export async function searchDeclared(runner: RowRunner, run: RunInfo, main: Runn
   const searches = new Map<Planned, Promise<EndedRow[]>>();
   for (const planned of order) {
     const at = plan.indexOf(planned);
-    const search = searchPlanned(runner, planned.row, isPostponed ? null : main, cancellers[at].signal);
+    const search = searchPlanned(runner, planned, isPostponed ? null : main, cancellers[at].signal);
     searches.set(planned, search);
     const cancelLater = (): void => {
       for (const later of cancellers.slice(at + 1)) later.abort();
@@ -70,13 +79,14 @@ function decides(row: EndedRow): boolean {
 
 async function searchPlanned(
   runner: RowRunner,
-  row: Planned["row"],
+  planned: Planned,
   main: RunningRow | null,
   cancelling: AbortSignal,
 ): Promise<EndedRow[]> {
+  const { row } = planned;
   const rows =
     "options" in row
-      ? await searchRow(runner, row, main, cancelling).catch((error) => [afterRefusal(runner, row, error)])
+      ? await searchRow(runner, row, main, cancelling).catch((error) => afterRefusal(runner, planned, error))
       : [row];
   if (!cancelling.aborted) for (const one of rows) runner.announce(one);
   return rows;
@@ -93,15 +103,23 @@ async function searchRow(
 }
 
 /** The spec may refuse an entry together with the command's other values. An entry that is wrong by itself is an error. */
-function afterRefusal({ asked }: RowRunner, { role, name, options }: Row, error: unknown): SkippedRow {
+async function afterRefusal(
+  runner: RowRunner,
+  { row, alone }: Planned,
+  error: unknown,
+): Promise<SkippedRow[]> {
+  const { role, name, options } = row as Row;
   const { code, message } = errorData(error);
   const parameters = valuesOf(options.parameters);
   const skipped = { role, ...(name !== undefined && { name }), parameters, because: message };
-  if (error instanceof NotBegun) return { ...skipped, isNotBegun: true };
-  if (role === "main" || (code !== EXIT.assumption && code !== EXIT.option)) throw error;
-  if (asked.parameters.some((one) => one.name !== "nodes") || asked.search.properties !== null)
-    return skipped;
-  throw new UserError(EXIT.spec, `the entry ${JSON.stringify(name ?? parameters)} of checks: ${message}`);
+  if (error instanceof NotBegun) return [{ ...skipped, isNotBegun: true }];
+  if (alone === undefined || (code !== EXIT.assumption && code !== EXIT.option)) throw error;
+  const tried = await runner.attempt({ role: "smaller", options: alone, workMax: 0 });
+  if (isSearched(tried) || !tried.isRefusedBySpec) return [skipped];
+  throw new UserError(
+    EXIT.spec,
+    `the entry ${JSON.stringify(name ?? parameters)} of checks: ${tried.because}`,
+  );
 }
 
 /** The main size comes last, unless an entry is the same check. */
@@ -137,30 +155,43 @@ function plannedOf({ entry, values }: DeclaredCheck, asked: CheckedOptions, run:
   if (asked.parameters.some(({ name }) => name === "nodes") && values.nodes > run.parameters.nodes)
     return skipped("it has more nodes than the main size");
   const { maxSeconds, ...common } = asked.given;
-  const selection = jointSelection(common, own.given);
-  if (selection === null) return skipped("it selects other properties than the command");
+  const selection = jointSelection(run, asked.search.properties, own.search.properties);
+  if (selection === null) return skipped("it has none of the properties that the command selects");
   const given = {
     ...common,
     ...own.given,
     ...selection,
     ...(common.deadlock === false && { deadlock: false }),
   };
-  return { row: { ...about, options: optionsOfRow(asked, given, parameters) }, values };
+  const alone = { ...optionsOfRow(asked, own.given, own.parameters), keepsShortcuts: true as const };
+  return { row: { ...about, options: optionsOfRow(asked, given, parameters) }, values, alone };
 }
 
-/** Returns the options for the properties that both the command and an entry select; null if none can express that. */
-function jointSelection(command: RawOptions, entry: RawOptions): RawOptions | null {
-  const selects = (one: RawOptions): boolean =>
-    (one.properties ?? one.only ?? one.skipProperties) !== undefined;
-  if (!selects(command) || !selects(entry)) return {};
-  if ((command.properties ?? entry.properties) !== undefined) return null;
-  const classes = new Set([command.only, entry.only].filter((one) => one !== undefined));
-  if (classes.size > 1 && classes.has("temporal")) return null;
-  const skipped = [command, entry].flatMap((one) => (one.skipProperties ?? []) as string[]);
-  return {
-    only: classes.has("guarantees") ? "guarantees" : [...classes].at(0),
-    skipProperties: skipped.length === 0 ? undefined : skipped,
-  };
+/** Returns the options for the properties that both the command and an entry select; null if there are none. */
+function jointSelection(
+  run: RunInfo,
+  command: PropertySelection,
+  entry: PropertySelection,
+): RawOptions | null {
+  if (command === null || entry === null) return {};
+  const [list, other] = isNameList(command) ? [command, entry] : [entry, command];
+  if (isNameList(list)) {
+    const properties = list.filter((name) => maySelect(run, other, name));
+    return properties.length === 0 ? null : { properties, only: undefined, skipProperties: undefined };
+  }
+  const filters = [filterOf(command)!, filterOf(entry)!];
+  const classes = new Set(filters.flatMap(({ only }) => only ?? []));
+  if (classes.has("safety") && classes.has("temporal")) return null;
+  const skipped = filters.flatMap((one) => one.skipped);
+  const only = (["temporal", "guarantees", "safety"] as const).find((one) => classes.has(one));
+  return { only, skipProperties: skipped.length === 0 ? undefined : skipped };
+}
+
+/** The class of a property is unknown if only the entry's model declares it. */
+function maySelect({ declared }: RunInfo, selection: PropertySelection, name: string): boolean {
+  const known = declared.properties.filter((one) => one.name === name);
+  if (known.length > 0) return selectedAmong(known, selection).length > 0;
+  return isNameList(selection) ? selection.includes(name) : !namesIn(selection).includes(name);
 }
 
 /** Keeps the declared order, but puts a size before any that is at least as large in every parameter. */

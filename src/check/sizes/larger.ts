@@ -11,6 +11,7 @@ import { ACCEPTED, failingNotes, idOfNote, noteFields } from "../../report/notes
 import {
   type EndedRow,
   hasFinding,
+  hasSafety,
   holds,
   isSearched,
   onlySafety,
@@ -33,6 +34,8 @@ const FURTHER_MIN = 1.5;
 /** A tiny model would otherwise fill the screen. */
 const ROWS_MAX = 12;
 
+const NO_PROFILE = "no larger size was tried, because model() did not return in time for other values";
+
 interface Candidate {
   readonly values: Readonly<Record<string, number>>;
   /** The number of steps from the main size. */
@@ -46,9 +49,10 @@ interface Candidate {
 }
 
 export async function searchLarger(runner: RowRunner, main: SearchedRow): Promise<EndedRow[]> {
-  const hasSafety = main.result.properties.some(({ kind }) => kind === "invariant" || kind === "step");
-  if (!runner.hasTime || !(hasSafety || main.run.hasAssertions)) return [];
-  const { resizings = [] } = (await runner.profileOf(main)) ?? {};
+  if (!runner.hasTime || !hasSafety(main)) return [];
+  const profile = await runner.profileOf(main);
+  if (profile === null) return [{ ...skippedRow(main, NO_PROFILE), role: "larger" }];
+  const { resizings } = profile;
   const named = runner.asked.parameters.map(({ name }) => name);
   const free = resizings.filter(({ name, step }) => step !== null && !named.includes(name));
   const climb = new Climb(

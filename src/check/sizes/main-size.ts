@@ -8,6 +8,7 @@ import { isLarge, mayEnd } from "./forecast.ts";
 import {
   type EndedRow,
   hasFinding,
+  hasSafety,
   holds,
   isSearched,
   onlySafety,
@@ -87,7 +88,8 @@ async function searchItself(
 ): Promise<EndedRow[]> {
   const { memoryBytesMax } = runner.asked.search;
   const isOrdinary = !size.options.given.reduce && size.run.unlimitedRounds === undefined;
-  if (!isOrdinary || !(await runner.profileOf(size))?.fitsReduce) return [await ordinary.done];
+  if (!isOrdinary || !hasSafety(size) || !(await runner.profileOf(size))?.fitsReduce)
+    return [await ordinary.done];
   const isSlow = await ordinary.until(
     (now) =>
       now.seconds >= Math.min(REDUCE_AFTER_SECONDS, runner.secondsLeft) ||

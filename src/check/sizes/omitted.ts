@@ -5,6 +5,7 @@
 import { decisive } from "../../options/check-words.ts";
 import type { Note } from "../../report/notes.ts";
 import { placeOf } from "../../report/run-info.ts";
+import { asLimit } from "../../spec/faults/amounts.ts";
 import {
   type EndedRow,
   hasFinding,
@@ -17,7 +18,14 @@ import {
   stopOf,
 } from "./row.ts";
 import type { RowRunner } from "./row-runner.ts";
-import { expectedActions, ordinaryOptions, sawAll, smallerSizes, wantsDeadlocks } from "./smaller.ts";
+import {
+  expectedActions,
+  ordinaryOptions,
+  runsAll,
+  sawAll,
+  smallerSizes,
+  wantsDeadlocks,
+} from "./smaller.ts";
 import { workOfPass } from "./work-limit.ts";
 
 /** The ordinary search first tries the size itself with this much work, unless the pass has stored more sets. */
@@ -41,9 +49,10 @@ export async function searchOmitted(runner: RowRunner, rows: readonly EndedRow[]
       added.push(covering);
       runner.announce(covering);
       // A larger size would be undecided too.
-      if (stopOf(covering) === "bounds") return [...added, ...(await testProgress(runner, covering))];
-      if (hasFinding(covering)) return added;
-      if (isCovered()) break;
+      const isUndecided = stopOf(covering) === "bounds";
+      if (isUndecided) added.push(...(await testProgress(runner, covering)));
+      if (added.some(hasFinding)) return added;
+      if (isUndecided || isCovered()) break;
     }
   }
   return added;
@@ -53,17 +62,35 @@ async function* coveringSizes(runner: RowRunner, row: SearchedRow): AsyncGenerat
   const { run, result } = row;
   const size = row.standsFor ?? row;
   const sets = result.reduce?.sets?.stored;
-  if (row.standsFor === undefined && (sets ?? 0) <= ITSELF.setsMax) {
+  const actions = actionsOf(row);
+  const triesItself = row.standsFor === undefined && (sets ?? 0) <= ITSELF.setsMax;
+  if (triesItself) {
     const { resizings = [] } = (run.unlimitedRounds && (await runner.profileOf(size))) ?? {};
     const rounds = resizings.filter(({ role, value }) => role === "bound" && value === Infinity);
-    const values = Object.fromEntries(rounds.map(({ name, highest }) => [name, highest]));
+    const values = Object.fromEntries(rounds.map(({ name, usual }) => [name, usual]));
     const workMax = ITSELF.work + (sets === undefined ? 2 * workOfPass(result) : 0);
-    const options = ordinaryOptions(size, values, resizings);
-    const itself = await runner.attempt({ role: "omitted", options, workMax });
-    if (hasFinding(itself) || sawAll(itself)) return yield itself as SearchedRow;
+    const itself = await runner.attempt({
+      role: "omitted",
+      options: ordinaryOptions(size, values, resizings),
+      workMax,
+    });
+    if (hasFinding(itself) || (sawAll(itself) && runsAll(itself, actions))) yield itself as SearchedRow;
   }
-  const actions = expectedActions(size).filter((name) => result.coverage.actions[name]?.enabled > 0);
-  yield* smallerSizes(runner, size, { role: "omitted", actions });
+  const excludesItself = triesItself || row.standsFor !== undefined;
+  yield* smallerSizes(runner, size, { role: "omitted", actions, ...(excludesItself && { excludesItself }) });
+}
+
+/** Returns the actions that must run in a size that covers this row. */
+function actionsOf(row: SearchedRow): string[] {
+  return expectedActions(row).filter((name) => row.result.coverage.actions[name]?.enabled > 0);
+}
+
+/** A flag or a choice selects another protocol, whose deadlocks say nothing about this one's. */
+function covers(other: SearchedRow, row: SearchedRow): boolean {
+  const isSameProtocol = Object.entries(row.run.parameters).every(
+    ([name, value]) => typeof asLimit(value) === "number" || value === other.run.parameters[name],
+  );
+  return isSameProtocol && runsAll(other, actionsOf(row));
 }
 
 /** Looks for a stall of a temporal property that the bounds have left undecided. */
@@ -112,7 +139,7 @@ function temporalDoubt({ run }: Size, name: string): Note {
 
 function omittedBy(row: SearchedRow, rows: readonly EndedRow[]): Omitted {
   const size = row.standsFor ?? row;
-  const complete = rows.filter(sawAll);
+  const complete = rows.filter(sawAll).filter((other) => covers(other, row));
   const resultOf = ({ result }: SearchedRow, name: string) =>
     result.properties.find((one) => one.name === name);
   // A property that is vacuous, or that was left out for a reason of its own, already has a doubt.

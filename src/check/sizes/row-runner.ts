@@ -43,7 +43,7 @@ import { WorkLimit } from "./work-limit.ts";
 const SECONDS_PER_WORK = 30;
 
 /** The question declares dozens of models, and competes with the workers for the cores. */
-const PROFILE_SECONDS_MAX = 120;
+const PROFILE_SECONDS_MAX = 60;
 
 /** A search that begins after the time limit only reports that limit. */
 const SECONDS_MIN = 0.01;

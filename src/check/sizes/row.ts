@@ -131,6 +131,15 @@ export function selectedNames({ run, options }: Size, areTemporal: boolean): str
   );
 }
 
+/** Whether the check of a size has an invariant, a step property or an assertion. */
+export function hasSafety(size: Size): boolean {
+  const goals = size.run.declared.properties
+    .filter(({ kind }) => kind === "reachable")
+    .map(({ name }) => name);
+  const hasOnlyAssertions = size.run.hasAssertions === true && size.run.selected === null;
+  return hasOnlyAssertions || selectedNames(size, false).some((name) => !goals.includes(name));
+}
+
 /** Returns the options of a size without its limits, its deadlock check and its temporal properties. */
 export function onlySafety(size: Size): CheckedOptions["given"] {
   const { only, properties, skipProperties, ...given } = decisive(size.options.given);

@@ -23,7 +23,7 @@ import type { RunningRow } from "./running-row.ts";
 /** Returns the row that gives the verdict. Its `run.sizes` lists all rows. */
 export async function searchSizes(runner: RowRunner, main: RunningRow, run: RunInfo): Promise<SearchedRow> {
   const isSeveral = runner.asked.sizes === "several" && run.implementation === undefined;
-  const isDeclared = isSeveral && (await usesChecks(runner, run));
+  const isDeclared = isSeveral && usesChecks(runner.asked, run);
   const rows = await (isDeclared ? searchDeclared(runner, run, main) : searchAlone(runner, main, isSeveral));
   const passes = (): boolean => judgementOf(decidingRow(rows).result).isPass;
   if (isUndecided(runner, decidingRow(rows))) rows.push(...(await testProgress(runner, decidingRow(rows))));

@@ -20,6 +20,9 @@ import type { RowRunner } from "./row-runner.ts";
 
 const WORK = { all: 12, row: 4 };
 
+/** A parameter that is "any" rises to at most this. */
+const ANY_MAX = 8;
+
 type Values = Readonly<Record<string, number>>;
 
 export interface SmallerRequest {
@@ -39,7 +42,7 @@ export async function* smallerSizes(
 ): AsyncGenerator<SearchedRow> {
   const { resizings = [] } = (await runner.profileOf(size)) ?? {};
   const lowered = resizings.filter(({ lowest, value }) => lowest < value);
-  const rising = lowered.filter(({ lowest, highest }) => lowest < highest);
+  const rising = [...lowered];
   let best: Values | null = null;
   let values: Values | null = Object.fromEntries(lowered.map(({ name, lowest }) => [name, lowest]));
   for (let workLeft = WORK.all; values !== null && workLeft > 0 && runner.hasTime; ) {
@@ -55,19 +58,17 @@ export async function* smallerSizes(
     if (isTooLarge && best === null) return;
     if (isTooLarge) rising.pop();
     else best = tried;
-    values = raised(best!, rising, lowered);
+    values = raised(best!, rising);
   }
 }
 
 /** Raises the first parameter that can rise, and moves it to the end of the list. Returns null if there is none. */
-function raised(values: Values, rising: Resizing[], all: readonly Resizing[]): Values | null {
-  const isBelow = ({ name, highest }: Resizing): boolean => values[name] < highest;
-  // Few nodes do not make progress with many faults.
-  const hasFewerNodes = all.some((one) => one.role === "cluster" && isBelow(one));
-  const at = rising.findIndex((one) => isBelow(one) && !(one.role === "fault" && hasFewerNodes));
+function raised(values: Values, rising: Resizing[]): Values | null {
+  const highestOf = ({ value }: Resizing): number => (Number.isFinite(value) ? value : ANY_MAX);
+  const at = rising.findIndex((one) => values[one.name] < highestOf(one));
   if (at < 0) return null;
   rising.push(...rising.splice(at, 1));
-  const { name, highest } = rising.at(-1)!;
+  const [{ name }, highest] = [rising.at(-1)!, highestOf(rising.at(-1)!)];
   // A large limit is doubled, so that it takes few rows.
   return { ...values, [name]: Math.min(highest, values[name] < 4 ? values[name] + 1 : 2 * values[name]) };
 }
@@ -106,6 +107,6 @@ export function sawAll(row: EndedRow): row is SearchedRow {
   return isSearched(row) && judgementOf(row.result).sawAll;
 }
 
-function runsAll({ result }: SearchedRow, actions: readonly string[]): boolean {
+export function runsAll({ result }: SearchedRow, actions: readonly string[]): boolean {
   return actions.every((name) => result.coverage.actions[name]?.enabled > 0);
 }

@@ -56,16 +56,24 @@ function originInWords({ role, name, label }: SizeRow): string[] {
   if (role === "main" || role === "reduced" || role === "bug-finder") return [];
   if (role === "progress") return [`The search with ${label} has left that property undecided.`];
   if (role === "larger") return [`This result is for a larger size than the main one: ${label}.`];
+  if (role === "smaller") return [`This result is for a smaller size than the main one: ${label}.`];
   if (role !== "declared") return [`This result is that of the ordinary search with ${label}.`];
   return [`This result is for the spec's check ${name === undefined ? "" : `"${name}" `}with ${label}.`];
 }
 
 /** The verdict has just said which classes the reported row has not checked. */
 function coveredInWords({ notChecked }: SizeRow, others: readonly SizeRow[]): string[] {
-  const complete = others.filter(({ outcome }) => outcome === "holds");
-  const covering = complete.findLast((row) => !row.notChecked!.deadlocks);
-  if (!notChecked!.deadlocks || covering === undefined) return [];
-  return [`The ordinary search has found no deadlock with ${covering.label}.`];
+  const covering = others.findLast(
+    (row) => row.outcome === "holds" && ["omitted", "smaller"].includes(row.role),
+  );
+  if (covering === undefined) return [];
+  const covered = [
+    ...(notChecked!.deadlocks && !covering.notChecked!.deadlocks ? ["deadlocks"] : []),
+    ...notChecked!.properties.filter((name) => !covering.notChecked!.properties.includes(name)),
+  ];
+  return covered.length === 0
+    ? []
+    : [`The ordinary search has checked ${listed(covered)} with ${covering.label}.`];
 }
 
 function othersInWords(others: readonly SizeRow[]): string[] {

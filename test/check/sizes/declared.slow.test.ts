@@ -67,7 +67,11 @@ test("an action or a goal that exists only in one entry must occur there", () =>
     expect.stringMatching(/^With nodes=4, steps=1: Action Dead/),
   ]);
   writeSpec({ fields: CHECKS, model: 'if (p.nodes === 4) m.reachable("Far", (s) => s.get(count) > 9);' });
-  expect(rowsOf().report).toMatchObject({ exitCode: 15, verdict: "unreached", parameters: { nodes: 4 } });
+  expect(rowsOf().report).toMatchObject({
+    exitCode: 15,
+    verdict: "unreached",
+    sizes: { 1: { outcome: "unreached", isReported: true } },
+  });
 });
 
 test("an entry without a verdict leaves the command without one", () => {
@@ -89,7 +93,7 @@ test("the command's selection of properties applies to each entry", () => {
   expect(rowsOf("--skip-property", "Safe")).toMatchObject({ code: 0, rows: { length: 3 } });
   expect(rowsOf("--property", "Other").rows).toEqual([
     "holds nodes=3, steps=3",
-    "skipped the defaults",
+    "holds nodes=3",
     "holds nodes=3",
   ]);
 });
@@ -108,4 +112,42 @@ test.each([
   writeSpec({ fields });
   const { code, stderr } = plain();
   expect([code, prose(stderr)]).toEqual([150, expect.stringContaining(message)]);
+});
+
+test("an entry's list of properties is cut down to the command's selection", () => {
+  const model = 'm.invariant("Other", (s) => s.get(count) >= 0);';
+  writeSpec({
+    fields: 'checks: [{ parameters: { steps: 3 }, properties: ["Safe"] }],',
+    safe: "sum < 3",
+    model,
+  });
+  const codes = [
+    ["--property", "Safe"],
+    ["--only", "safety"],
+    ["--skip-property", "Safe"],
+  ].map((words) => plain(...words).code);
+  expect(codes).toEqual([12, 12, 0]);
+});
+
+test("an entry is skipped only if the spec refuses it because of the command's values", () => {
+  const assumption =
+    'assumptions: [{ holds: (p) => !p.bug || p.steps < 3, meaning: "the bug needs few steps" }],';
+  writeSpec({ fields: `${CHECKS} ${assumption}` });
+  expect(rowsOf("--set", "bug=true")).toMatchObject({ code: 0, rows: { 0: "skipped nodes=2, steps=3" } });
+  writeSpec({ fields: 'checks: [{ properties: ["Save"] }],' });
+  expect(plain("--set", "bug=false").code).toBe(150);
+  writeSpec({ fields: CHECKS, model: "if (p.nodes === 4) p.nodes.no.such;" });
+  expect(plain("--only", "safety").code).toBe(150);
+});
+
+test("any other number that the command names may fit only the main size, so the entries do not get it", () => {
+  writeSpec({
+    fields: CHECKS,
+    parameters: 'f: integer({ default: 0, meaning: "traitors" }),',
+    safe: "p.nodes > 3 * p.f",
+  });
+  expect(rowsOf("--nodes", "4", "--set", "f=1")).toMatchObject({
+    code: 0,
+    rows: ["holds nodes=4, f=1", "holds nodes=4, steps=3"],
+  });
 });

@@ -135,3 +135,25 @@ test("DSCHECK_ONE_MODEL takes only 0 or 1", () => {
   );
   expect(codes).toEqual([0, 12, 151]);
 });
+
+test("the number of Byzantine nodes does not rise", () => {
+  const model = `const liars = m.faultBudget("liars", p.liars);
+    m.action("Lie", {}, (s) => s.spend(liars).set(count, s.get(count) + 10), { fault: true });`;
+  writeSpec({
+    safe: "sum < 20",
+    parameters: 'liars: faultBudget({ default: 1, meaning: "Byzantine nodes" }),',
+    model,
+  });
+  expect(plain().code).toBe(0);
+  writeSpec({
+    safe: "sum < 20",
+    parameters: 'liars: faultBudget({ default: 1, meaning: "glitches" }),',
+    model,
+  });
+  expect(plain().code).toBe(12);
+});
+
+test("the command of a pass says --one-model if only an option that it omits has implied that", () => {
+  writeSpec({ safe: "sum < 3" });
+  expect(rowsOf("--expect", "holds").report.command).toBe("npx dscheck sized.ts --one-model");
+});

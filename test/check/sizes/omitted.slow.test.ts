@@ -8,16 +8,21 @@ interface Parts {
   readonly final?: string;
   readonly model?: string;
   readonly nodes?: string;
+  readonly fields?: string;
 }
 
 /** Each node sends `pings` messages to itself, and counts those that arrive. */
-function writePings({ final = "true", model = "", nodes = "p.nodes" }: Parts = {}) {
+function writePings({ final = "true", model = "", nodes = "p.nodes", fields = "" }: Parts = {}) {
   scratch.write(
     "pings.ts",
-    `import { defineSpec, integer } from "dscheck";
+    `import { defineSpec, flag, integer } from "dscheck";
 export default defineSpec({
   name: "pings",
-  parameters: { nodes: integer({ default: 2, min: 1, max: 30, meaning: "nodes" }) },
+  parameters: {
+    nodes: integer({ default: 2, min: 1, max: 30, meaning: "nodes" }),
+    fast: flag({ default: false, meaning: "a variant" }),
+  },
+  ${fields}
   model(m, p) {
     const nodes = m.orderedIds("node", ${nodes});
     const phase = m.perNode("phase", nodes, 0);
@@ -69,7 +74,7 @@ test("a size that is too large for the ordinary search is covered by a smaller o
   writePings();
   const { code, rows, report } = rowsOf("pings.ts", "--reduce", "--one-model", "--nodes", "20");
   expect([code, rows]).toEqual([0, ["holds nodes=20", "holds nodes=3"]]);
-  expect(report.summary!.at(-1)!.text[1]).toBe("The ordinary search has found no deadlock with nodes=3.");
+  expect(report.summary!.at(-1)!.text[1]).toBe("The ordinary search has checked deadlocks with nodes=3.");
 });
 
 test("if no size can be covered, the check has no verdict on that class", () => {
@@ -106,4 +111,23 @@ export default defineSpec({
   expect(rowsOf("retry.ts", "--expect", "stopped")).toMatchObject({ code: 0, rows: [] });
   write("s.get(round) > 3");
   expect(rowsOf("retry.ts").report).toMatchObject({ exitCode: 152, conclusion: { kind: "undecided" } });
+});
+
+test("a row of another variant of the protocol covers nothing", () => {
+  writePings({ final: "!p.fast", fields: "checks: [{ parameters: { fast: true }, reduce: true }]," });
+  expect(rowsOf("pings.ts").report).toMatchObject({ exitCode: 11, parameters: { fast: true } });
+});
+
+test("the nodes stay as they are if a fault may take one away", () => {
+  writePings({ final: "p.nodes > 3" });
+  const { code, report } = rowsOf(
+    "pings.ts",
+    "--reduce",
+    "--one-model",
+    "--nodes",
+    "14",
+    "--faults",
+    "crash=1",
+  );
+  expect([code, report.notes!.map(({ id }) => id)]).toEqual([152, ["not-checked:deadlocks"]]);
 });
