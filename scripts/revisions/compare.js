@@ -42,12 +42,20 @@ export async function differencesOf(words, { released, present }, signal) {
  * @param {Record<string, unknown>} now
  */
 export function resultDifferences(old, now) {
-  const failed = [old, now].find(({ states, error }) => !states || error);
+  const failed = [old, now].find((report) => !report.states || (report.error && !isInDoubt(report)));
   if (failed !== undefined) return [`the check failed: ${JSON.stringify(failed.error ?? failed.output)}`];
   return [
     ...RESULTS.flatMap((name) => differencesIn(storedIn(old, now)[name], storedIn(now, now)[name], name)),
     ...differencesIn(tracedSteps(old), tracedSteps(now), "traces"),
   ];
+}
+
+/**
+ * A doubt sets the report's `error`, but changes no result of the search.
+ * @param {Record<string, unknown>} report
+ */
+function isInDoubt({ conclusion }) {
+  return /** @type {{ kind: string } | undefined} */ (conclusion)?.kind === "in-doubt";
 }
 
 /**

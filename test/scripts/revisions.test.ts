@@ -59,3 +59,12 @@ test("a limit of m.limit is no difference, but another new bound is one", () => 
   expect(withBound({ ...bound, isDeclared: true })).toEqual([]);
   expect(withBound(bound)).not.toEqual([]);
 });
+
+test("a doubt is no difference, although it sets the report's error", () => {
+  const old = { verdict: "holds", states: { distinct: 2 }, violations: [] };
+  const doubted = { ...old, error: { code: 15 }, conclusion: { kind: "in-doubt" } };
+  expect(resultDifferences(old, doubted)).toEqual([]);
+  expect(resultDifferences(old, { ...doubted, states: { distinct: 3 } })).toEqual([
+    "states.distinct: 2 -> 3",
+  ]);
+});
