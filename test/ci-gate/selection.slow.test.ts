@@ -43,7 +43,7 @@ test.each(["--only temporal", "--require-progress --simulate"])(
   "%s without a temporal property says so",
   (words) => {
     const text = "TESTED NOTHING, because the spec has no temporal property";
-    expect(run(FINAL, `spec.ts ${words}`)).toEqual([0, expect.stringContaining(text)]);
+    expect(run(FINAL, `spec.ts ${words}`)).toEqual([15, expect.stringContaining(text)]);
   },
 );
 

@@ -9,7 +9,7 @@ const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
 scratch.write("node_modules/.cache", "");
-scratch.write("spec.ts", specText());
+scratch.write("spec.ts", specText({ model: 'm.reachable("On", (s) => s.get(on));' }));
 scratch.write(
   "dscheck.config.ts",
   `import { defineConfig } from "dscheck";

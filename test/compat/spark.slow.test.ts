@@ -51,7 +51,7 @@ async function run(line: string, storage: Storage, { here, there = 1 }: Sizes) {
 }
 
 const holds = (distinct: number, notes: readonly string[] = []) => ({
-  code: 0,
+  code: notes.length === 0 ? 0 : 150,
   distinct,
   generated: distinct + 1,
   notes,
@@ -67,6 +67,7 @@ function counter(header: string, size: string, more = ""): string {
     export default defineSpec({ name: "counter", model(m) {
       const x = m.cell("x", 0); ${more}
       m.action("Next", (s) => s.update(x, (n) => (n + 1) % ${size}));
+      m.invariant("Natural", (s) => s.get(x) >= 0);
     } });`,
   );
   return "counter.ts";

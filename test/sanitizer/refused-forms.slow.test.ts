@@ -33,7 +33,7 @@ beforeAll(async () => {
 afterAll(() => spec.dispose());
 
 test.each(["none", "sampled-text"])("the spec holds with the form %s", async (form) => {
-  const { failure, violations } = await spec.search({}, { form });
+  const { failure, violations } = await spec.search({ deadlock: false }, { form });
   expect([failure, violations]).toEqual([null, []]);
 });
 

@@ -54,6 +54,9 @@ test.each<[number, CheckOptions, string[]]>([
   [4, { deadlock: false }, []],
   [3, {}, []],
 ])("a quorum of %i with three honest nodes, and %j, has the notes %j", async (size, options, ids) => {
-  const { notes = [] } = await checkedWith(`byzantineQuorum(honest, 1, ${size})`, options);
+  const { notes = [] } = await checkedWith(`byzantineQuorum(honest, 1, ${size})`, {
+    ...options,
+    only: "safety",
+  });
   expect(notes.map(({ kind, name }) => `${kind}:${name}`)).toEqual(ids);
 });

@@ -38,7 +38,7 @@ test("a refused m.ignore prints values as traces do, and says that the pair may 
   );
   expect(text).toContain("even if this message and this value never occur in the same reachable state");
   expect(text).toContain("with < instead of !==");
-  expect(check(ignoring("<")).code).toBe(0);
+  expect(check(ignoring("<"), "--no-properties").code).toBe(0);
 });
 
 test("messages and traces print a value alike", () => {
@@ -88,7 +88,7 @@ test("a step that changes a crashed node is refused with its own parameters, and
   expect(text).toContain('changes lsn of the node in its parameter "to" while that node is down');
   for (const remedy of ['{ by: ["from", "to"] }', '{ by: "from" }']) {
     expect(text).toContain(remedy);
-    expect(check(streaming(`${stream}, ${remedy}`)).code).toBe(0);
+    expect(check(streaming(`${stream}, ${remedy}`), "--no-properties").code).toBe(0);
   }
 });
 
@@ -100,7 +100,7 @@ test("if the crashed node is not a parameter, the remedy is isDown()", () => {
   expect(check(stream("true")).text).toContain(
     'To disable the step in this case, test the node first with isDown() of m.faults(). To allow the step, add the action option { by: "from" }',
   );
-  expect(check(stream("!faults.isDown(s, to)")).code).toBe(0);
+  expect(check(stream("!faults.isDown(s, to)"), "--no-properties").code).toBe(0);
 });
 
 test("a search that stops at --max-depth says that it kept no checkpoint", () => {

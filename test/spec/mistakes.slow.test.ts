@@ -112,7 +112,8 @@ describe("a state that is thrown away is an error", () => {
       const all = List([1, 2]).map((n) => s.set(x, n));
       void all;
       return s.get(x) === 0 ? all.first() : undefined;
-    });`);
+    });
+    m.invariant("Low", (s) => s.get(x) < 9);`);
     expect(error).toBeNull();
     expect(report.verdict).toBe("holds");
   });
@@ -390,7 +391,12 @@ test("console.log shows the names of ids and the contents of collections and rec
       return s.set(seen, inspect(i));
     });`);
   const text = `import { inspect } from "node:util";\n${readFileSync(path, "utf8")}`;
-  const { code, stderr, stdout } = dscheck([scratch.write("prints.ts", text), "--workers", "1"]);
+  const { code, stderr, stdout } = dscheck([
+    scratch.write("prints.ts", text),
+    "--no-properties",
+    "--workers",
+    "1",
+  ]);
   expect(stderr.split("\n")[0]).toBe(
     "n1 { i: n1 } immutable Map(1) { n1 => 1 } immutable Set(1) { n1 } Server { term: 0, log: List [] } " +
       "Set(2) { n1, n2 } (a state cannot be printed; print its variables instead, such as s.get(variable))",
@@ -468,12 +474,12 @@ test("undefined is printed as undefined, not as null", () => {
   expect(reads[0].value).toEqual(undefinedItf);
 });
 
-test("a possible typo or omission is a warning, with its line, in every report", () => {
+test("a possible typo or omission is a doubt, with its line, in every report", () => {
   const { path } =
     specWith(`m.action("Ask", { i: nodes }, (s, { i }) => s.spend(sends).send(net, { type: "Ask", to: i }));
   m.receive("HandleAsk", net, "Aks", (s) => s.set(x, 1)); // wrong`);
   const { code, stdout } = dscheck([path, "--report", "markdown=-", "--quiet"]);
-  expect(code).toBe(0);
+  expect(code).toBe(150);
   expect(stdout).toContain("Messages of type Ask are sent on net, but no action receives them");
   const { report, line } = check(`m.action("Ask", { i: nodes }, (s, { i }) =>
     s.spend(sends).send(net, { type: "Ask", to: i })); // wrong
@@ -666,6 +672,7 @@ describe("mistakes that escape the type check and make a property hold", () => {
         return (options as { retries?: number }).retries ?? (options.slow ? 9 : rounds);
       };
       const held = m.cell("held", Map());
+      m.accept("unwritten:held", "the Map stays empty, so that get() finds nothing");
       m.action("A", { i: nodes }, (s, { i }) => s.get(server, i).term === 0
         ? s.update(server, i, (me) => me.merge({ term: shared(p), log: undefined })) : undefined);
       m.action("B", { i: nodes }, (s, { i }) => s.get(server, i).term > 0
@@ -689,7 +696,7 @@ describe("mistakes that escape the type check and make a property hold", () => {
 
 describe("a clock or a random number while a spec is loaded", () => {
   const loading = (before: string, model = "") =>
-    dscheck([scratch.write("chance.ts", specText({ before, model }))]);
+    dscheck([scratch.write("chance.ts", specText({ before, model })), "--no-properties"]);
 
   test.each([
     ["Math.random()", "const x = Math.random() < 0.5;"],

@@ -45,12 +45,13 @@ test.each(Object.keys(HARMLESS))("the harmless edit %s passes", { tags: "costly"
   expect(reportOf(afterEdit(HARMLESS[name]))).toMatchObject({ verdict: "as-expected", weaker: [] });
 });
 
-/** The invariant reads only the history. */
+/** The invariant reads only the history. TakeTwo records too, because a history without any record is a doubt. */
 const RECORDING = QUEUE.replace(
   "const arrivals",
   'const most = m.history("most", 0, (n, now) => Math.max(n, now)); $&',
 )
   .replace(".spend(arrivals)", "$&.record(most, s.get(size) + 1)")
+  .replace("s.set(size, 0)", "$&.record(most, 0)")
   .replace("fits(s.get(size))", "fits(s.get(most))");
 const FORGETTING = RECORDING.replace(".record(most, s.get(size) + 1)", "");
 
@@ -101,10 +102,10 @@ test.each([
 );
 
 test("an exemption that hides a bug of the same change is weaker", () => {
-  const exempted = QUEUE.replace("m.invariant", 'm.action("Flood", (s) => s.set(size, 77)); $&').replace(
-    "size <= 2",
-    "size === 77 || size <= 2",
-  );
+  const exempted = QUEUE.replace(
+    "m.invariant",
+    'm.action("Flood", (s) => s.set(size, s.get(size) === 77 ? 0 : 77)); $&',
+  ).replace("size <= 2", "size === 77 || size <= 2");
   const { verdict, weaker } = reportOf(changedFrom(QUEUE, exempted));
   expect([verdict, weaker[0].name]).toEqual(["weaker", "Fits"]);
 });

@@ -14,7 +14,7 @@ export default defineSpec({ name: "concrete", parameters: {}, model(m) {
   const done = m.perNode("done", nodes, false, { persistent: false });
   const net = m.network("net", nodes, { kind: "bag" });
   m.action("Finish", { i: nodes }, (s, { i }) => !s.get(done, i) && s.set(done, i, true).send(net, { to: i }));
-  m.receive("Drop", net, (s) => s);
+  m.receive("Drop", net, (s) => s, { expected: false });
   m.ignore(net, done, () => true);
   m.final("Done", (s) => nodes.every((i) => s.get(done, i)));
 } });`,

@@ -64,6 +64,7 @@ test("a repair that only deletes code counts, and the report says that no mutant
   const [bug, repair] = [".set(lost, true)", ""].map((mistake, at) => {
     const model = `const lost = m.cell("lost", false);
       m.action("Crash", (s) => s.set(on, !s.get(on))${mistake});
+      m.accept("unwritten:lost", "the repair deletes the only write");
       m.invariant("Kept", (s) => !s.get(lost));`;
     const parameters = 'nodes: integer({ default: 1, meaning: "nodes" })';
     return scratch.write(`${at}.ts`, specText({ model, parameters }));

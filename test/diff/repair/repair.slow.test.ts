@@ -16,10 +16,10 @@ export default defineSpec({
     fixed: flag({ default: false, meaning: "repair" }),
   },
   model(m, p) {
-    const [alive, lost] = [m.cell("alive", p.nodes), m.cell("lost", false)];
+    const [alive, lost, turn] = [m.cell("alive", p.nodes), m.cell("lost", false), m.cell("turn", 0)];
     const failures = m.budget("failures", p.failures);
     m.action("Fail", (s) => (s.get(alive) > 0 ? s.spend(failures).set(alive, s.get(alive) - 1) : undefined));
-    m.action("Serve", (s) => s.set(lost, s.get(alive) === 1 && !p.fixed));
+    m.action("Serve", (s) => s.set(lost, s.get(alive) === 1 && !p.fixed).set(turn, 1 - s.get(turn)));
     m.invariant("Kept", (s) => !s.get(lost));
   },
 });`;
@@ -72,7 +72,7 @@ test.each([
   ["changed property Kept", "!s.get(lost)", "s.get(alive) >= 0"],
   ["changed bound failures (1 -> 0)", "p.failures)", "p.failures - 1)"],
   ["added constraint Many", "m.invariant(", 'm.constraint("Many", (s) => s.get(alive) > 1); m.invariant('],
-  ["added final state Done", /!p\.fixed\)\);/, 'false)); m.final("Done", () => true);'],
+  ["added final state Done", /!p\.fixed(\).*;)/, 'false$1 m.final("Done", () => true);'],
 ])("a pass is not counted after this change: %s", (change, from, to) => {
   const doubt = WEAKER + change;
   const repair = scratch.write("weaker.ts", SURVIVOR.replace(from, to));

@@ -365,6 +365,7 @@ describe("step properties", () => {
     const model = modelOf((m) => {
       const v = m.cell("v", 0);
       m.action("Stay", {}, (s) => s.set(v, s.get(v)));
+      m.final("Idle", () => true);
       m.stepProperty("Never", (before) => before.get(v) > 5);
     });
     expectAgreement(model);

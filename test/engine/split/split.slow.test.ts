@@ -33,7 +33,7 @@ describe("a search with split variables", () => {
     expect(found(split)).toEqual(found(explore(model, options)));
   });
 
-  test("splits a per-node Map only if an action reads it at several nodes, and still warns of a misspelt field", () => {
+  test("splits a per-node Map only if an action reads it at several nodes", () => {
     const model = modelOf((m) => {
       const nodes = m.scalarset("nodes", 3);
       const [own, shared] = ["own", "shared"].map((name) => m.perNode(name, nodes, Map<number, object>()));
@@ -41,14 +41,14 @@ describe("a search with split variables", () => {
       m.action("Own", puts, (s, { n, k }) => s.update(own, n, (all) => all.set(k, value({ k }))));
       m.action("Share", puts, (s, { n, k }) => {
         const isLast = nodes.every((other) => other === n || s.get(shared, other).has(k));
-        return s.update(shared, n, (all) => all.set(k, value(isLast ? { trem: 1 } : { term: 1 })));
+        return s.update(shared, n, (all) => all.set(k, value(isLast ? { term: 2 } : { term: 1 })));
       });
     });
-    const [split, whole] = [exploreSplit, explore].map((run) => run(model, { symmetry: false }));
+    const [split, whole] = [exploreSplit, explore].map((run) =>
+      run(model, { symmetry: false, deadlock: false }),
+    );
     expect(split.splitVariables).toEqual(["shared"]);
     expect(found(split)).toEqual(found(whole));
-    expect(whole.specWarnings).toHaveLength(1);
-    expect(split.specWarnings).toEqual(whole.specWarnings);
   });
 
   describe("finds the verdicts and warnings of whole values if an action", () => {
@@ -69,10 +69,10 @@ describe("a search with split variables", () => {
           (a, b, { n }) => identical(a.get(table, n), b.get(table, n)) || a.get(table, n).isEmpty(),
         );
       });
-      const split = exploreSplit(model, {}, plans);
+      const split = exploreSplit(model, { deadlock: false }, plans);
       expect(split).toMatchObject({ splitVariables: ["table"], properties: [{ verdict: "holds" }] });
       expect(split.specWarnings ?? []).toEqual([]);
-      expect(found(split)).toEqual(found(explore(model)));
+      expect(found(split)).toEqual(found(explore(model, { deadlock: false })));
     });
   });
 

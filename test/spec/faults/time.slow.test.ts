@@ -87,9 +87,9 @@ describe("a pause", () => {
         { only: ["Restart"] },
       );
     });
-    expect(explore(model, { keepGoing: true }).violations.map(({ property }) => property)).toEqual([
-      "StaysPaused",
-    ]);
+    expect(
+      explore(model, { keepGoing: true, deadlock: false }).violations.map(({ property }) => property),
+    ).toEqual(["StaysPaused"]);
   });
 
   test.each<[Budgets, number]>([
@@ -238,7 +238,9 @@ describe("a node that is busy", () => {
         return s;
       });
     });
-    expect(explore(model, { keepGoing: true }).violations.map(({ property }) => property)).toEqual(["Work"]);
+    expect(
+      explore(model, { keepGoing: true, deadlock: false }).violations.map(({ property }) => property),
+    ).toEqual(["Work"]);
   });
 
   test("may have many other steps beside its work", () => {
