@@ -19,6 +19,8 @@ export interface Resizing {
   readonly step: number | null;
   /** The lowest value for a smaller model. The spec accepts the lowest values of all parameters together. */
   readonly lowest: number;
+  /** The value if even the lowest values are too large: no fault, and two nodes if nothing else depends on their number. */
+  readonly least: number;
   /** `value`, or a small number in place of "any". */
   readonly usual: number;
   /** Another parameter that may have to change with this one, such as the size of a quorum. */
@@ -30,6 +32,8 @@ const STEPS = { bound: [1], fault: [1], cluster: [1, 2, 3], ids: [1, 2, 3] };
 
 /** A budget of 0 disables its action, one round has no change of leader, and two nodes are both needed for a majority. */
 const LOWEST = { bound: 1, rounds: 2, fault: 1, cluster: 3, ids: 1 };
+
+const FEWEST_NODES = 2;
 
 /** A spec may refuse a range of low values, but a budget of millions is not tried value by value. */
 const TRIED_VALUES_MAX = 8;
@@ -70,6 +74,7 @@ export function resizingsOf(spec: Spec, given: SizedModel): Resizing[] {
   const sizes = new Sizes(spec, given.parameters, given.model);
   const tiedTo = others.find((name) => sizes.mayBeQuorum(name));
   const needNodes = [...others, ...all.filter(isLastingFault).map(({ name }) => name)];
+  const isFree = others.length === 0 && !hasWord("byzantineQuorum()");
   const resizings: Resizing[] = [];
   let smallest = given.parameters;
   for (const role of ["bound", "fault", "ids", "cluster"] as const)
@@ -80,6 +85,8 @@ export function resizingsOf(spec: Spec, given: SizedModel): Resizing[] {
       const lowest = lowestAccepted(spec, smallest, name, [floor, usual]);
       if (name in smallest) smallest = { ...smallest, [name]: lowest };
       const step = stepOf(spec, given, { name, role, value });
+      const least =
+        role === "fault" ? 0 : role === "cluster" && isFree ? Math.min(lowest, FEWEST_NODES) : lowest;
       resizings.push({
         name,
         role,
@@ -87,6 +94,7 @@ export function resizingsOf(spec: Spec, given: SizedModel): Resizing[] {
         limits,
         step,
         lowest,
+        least,
         usual,
         ...(role === "cluster" && tiedTo && { tiedTo }),
       });

@@ -23,9 +23,6 @@ const WITH_TYPES = { DSCHECK_TYPES: undefined };
 /** Undoes the test runner's setting, as no user has it. */
 const WITH_SIZES = { DSCHECK_ONE_MODEL: undefined };
 
-/** With several sizes, a progress line begins with the values of its row. */
-const ROW_OF_PROGRESS = /^(?:the defaults|\w+=[^:\n]+): /gm;
-
 /** Further sizes cost about ten CPU seconds for each pass. So by default, only the full form and the samples that show them have them. */
 export interface Sampling {
   readonly hasSizes?: boolean;
@@ -175,7 +172,7 @@ export class DocumentProject {
       directory === ROOT
         ? sampleInRoot(this.#withReportsInProject(words), sampling)
         : runSample(words, directory, sampling);
-    expect(withoutProgress(stderr.replaceAll(ROW_OF_PROGRESS, ""))).toBe("");
+    expect(withoutProgress(stderr)).toBe("");
     const time = /^Time .*\n(?: .*\n)*/m;
     const [known] = time.exec(before) ?? [];
     const now = known === undefined ? withPassTimes(stdout, before) : stdout.replace(time, () => known);

@@ -6,7 +6,7 @@ import { expect } from "vitest";
 import { BUG_NAMES as RAFT_NAMES } from "../../specs/raft/bugs.ts";
 import { BUG_NAMES as ZAB_NAMES } from "../../specs/zab/bugs.ts";
 import type { CheckReport } from "../../src/report/formats/json.ts";
-import { dscheck } from "../cli/binary.ts";
+import { dscheck, ROOT } from "../cli/binary.ts";
 
 /** A value of the parameter `bug`, or `NAME=VALUE` for a mistake that has another parameter. */
 type SeededBug = string;
@@ -27,6 +27,8 @@ export interface Offer {
   readonly command: string;
   readonly topic: readonly SeededBug[];
   readonly misses?: readonly Miss[];
+  /** If true, the claim is about all sizes of the plain command. Otherwise it is about the main size. */
+  readonly hasSizes?: boolean;
 }
 
 export interface Trial {
@@ -66,12 +68,6 @@ const STAR_BUGS = [
   "equal-epoch-counted",
 ];
 
-const MISSED_BY_DEFAULT: readonly Miss[] = [
-  { bugs: ["log-length-alone-on-vote"], called: "a vote by log length alone", seenBy: RAFT_CORE },
-  { bugs: ["no-truncation-on-conflict"], called: "an incomplete truncation", seenBy: RAFT_CORE },
-  { bugs: RAFT_FAULT_BUGS, called: "mistakes that need a fault", seenBy: RAFT_FAULTS },
-];
-
 /** The checks for any number of elections have only the guarantees, and no fault but restarts. */
 const ANY_ELECTIONS = "--set maxElections=any --faults restart=any";
 const ELECTION_BUGS = ["quorum-off-by-one", "vote-granted-twice", "vote-not-persisted"];
@@ -96,15 +92,9 @@ const FIVE_NODES: readonly Offer[] = [
     command: "examples/paper/raft.ts --reduce --nodes 5 --set maxTerm=4 --faults restart=any,duplication=any",
     topic: ["bug=true"],
   },
+  { pages: [README], command: "specs/raft.ts --nodes 5", topic: RAFT_BUGS, hasSizes: true },
   {
-    pages: [README],
-    command: "specs/raft.ts --nodes 5",
-    topic: RAFT_BUGS,
-    // The offer with three nodes tests that these bugs pass.
-    misses: MISSED_BY_DEFAULT.map((miss) => ({ ...miss, hasNoVerdict: true })),
-  },
-  {
-    pages: [README, RAFT],
+    pages: [RAFT],
     command: `specs/raft.ts --reduce --only guarantees --nodes 5 --set requests=2 ${ANY_ELECTIONS}`,
     topic: RAFT_BUGS,
     misses: BEYOND_GUARANTEES,
@@ -139,7 +129,7 @@ const FIVE_NODES: readonly Offer[] = [
 ];
 
 const OF_RAFT: readonly Offer[] = [
-  { pages: [README], command: "specs/raft.ts --nodes 3", topic: RAFT_BUGS, misses: MISSED_BY_DEFAULT },
+  { pages: [README], command: "specs/raft.ts --nodes 3", topic: RAFT_BUGS, hasSizes: true },
   {
     pages: ["docs/guides/FROM-A-PAPER.md"],
     command: "examples/paper/raft.ts --set maxTerm=any --faults restart=any,duplication=any",
@@ -303,7 +293,9 @@ export const TRIALS: ReadonlyMap<string, Trial> = new Map(
 
 export function expectOutcome({ command, bug, outcome }: Trial): void {
   const seeded = bug === null ? [] : ["--set", bug.includes("=") ? bug : `bug=${bug}`];
-  const { stdout } = dscheck([...command.split(" "), ...seeded, "--workers", "1", "--format", "json"]);
+  const hasSizes = OFFERS.some((offer) => offer.command === command && offer.hasSizes);
+  const words = [...command.split(" "), ...seeded, "--workers", "1", "--format", "json"];
+  const { stdout } = dscheck(words, ROOT, hasSizes ? { DSCHECK_ONE_MODEL: undefined } : {});
   const { verdict }: CheckReport = JSON.parse(stdout);
   expect(verdict).toMatch(outcome === "fails" ? /^violated$/ : /^holds/);
 }

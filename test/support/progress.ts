@@ -7,9 +7,12 @@ const STARTS = [
   /(\w+ failed|Found a deadlock|Found no progress of \w+); /,
 ];
 
-const PROGRESS = new RegExp(`^(${STARTS.map(({ source }) => source).join("|")}).*\\n`, "gm");
+/** With several sizes, a progress line begins with the values of its row. */
+const ROW = /(?:(?:the defaults|the given values|\w+=[^:\n]+): )?/;
 
-const LABELLED = /^(?:Next|Restart|Found|Size) {3,}.*\n(?: {10}.*\n)*/gm;
+const PROGRESS = new RegExp(`^${ROW.source}(${STARTS.map(({ source }) => source).join("|")}).*\\n`, "gm");
+
+const LABELLED = /^(?:Next|Restart|Size) {3,}.*\n(?: {10}.*\n)*/gm;
 
 /** Returns what a command has written to standard error, without its progress lines. */
 export function withoutProgress(stderr: string): string {

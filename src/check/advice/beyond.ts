@@ -41,7 +41,15 @@ function candidatesFor(
     .map(({ name, limit }) => withValues(parameters, { [name]: limit! + 1 }));
   // `--vary` refuses `--continue`. A simulation refuses `--skip-idle` and `--reduce`, which turn
   // deadlocks off.
-  const { skipIdle, reduce, continue: keepGoing, maxDepth, repeat, ...kept } = decisive(options.given);
+  const {
+    skipIdle,
+    reduce,
+    continue: keepGoing,
+    maxDepth,
+    repeat,
+    oneModel,
+    ...kept
+  } = decisive(options.given);
   const inMode = (mode: CheckedOptions["given"], all: readonly CheckedOptions["parameters"][]): Proposal[] =>
     all.map((values) => ({
       given: { ...kept, deadlock: search.deadlock, ...mode },

@@ -34,32 +34,57 @@ export interface SmallerRequest {
   readonly cancelling?: AbortSignal;
 }
 
-/** Yields ever larger sizes, and ends after a failure. */
+/** Yields ever larger sizes, and ends after a failure. Two nodes hide most bugs of quorums, so they are the last resort. */
 export async function* smallerSizes(
   runner: RowRunner,
   size: Size,
-  { role, actions, excludesItself, cancelling }: SmallerRequest,
+  request: SmallerRequest,
 ): AsyncGenerator<SearchedRow> {
   const { resizings = [] } = (await runner.profileOf(size)) ?? {};
-  const lowered = resizings.filter(({ lowest, value }) => lowest < value);
-  const rising = [...lowered];
-  let best: Values | null = null;
-  let values: Values | null = Object.fromEntries(lowered.map(({ name, lowest }) => [name, lowest]));
+  const usual = resizings.filter(({ lowest, value }) => lowest < value);
+  const start = Object.fromEntries(usual.map(({ name, lowest }) => [name, lowest]));
+  if (yield* climb(runner, size, request, { resizings, start, rising: usual })) return;
+  if (resizings.every(({ least, lowest }) => least === lowest)) return;
+  const least = Object.fromEntries(
+    resizings.filter((one) => one.least < one.value).map((one) => [one.name, one.least]),
+  );
+  const rising = usual.filter(({ role }) => role === "bound" || role === "ids");
+  yield* climb(runner, size, request, { resizings, start: least, rising });
+}
+
+interface Ladder {
+  readonly resizings: readonly Resizing[];
+  readonly start: Values;
+  /** The parameters that may still rise, the next one first. */
+  readonly rising: readonly Resizing[];
+}
+
+/** Returns whether it has yielded a size. */
+async function* climb(
+  runner: RowRunner,
+  size: Size,
+  { role, actions, excludesItself, cancelling }: SmallerRequest,
+  { resizings, start, ...ladder }: Ladder,
+): AsyncGenerator<SearchedRow, boolean> {
+  const rising = [...ladder.rising];
+  let [best, values]: (Values | null)[] = [null, start];
+  let hasYielded = false;
   for (let workLeft = WORK.all; values !== null && workLeft > 0 && runner.hasTime; ) {
-    const tried: Values = values;
-    const isItself = lowered.every(({ name, value }) => tried[name] === value);
-    if (cancelling?.aborted || (isItself && excludesItself)) return;
-    const options = ordinaryOptions(size, tried, resizings);
+    const isItself = Object.entries(values).every(([name, value]) => value === size.run.parameters[name]);
+    if (cancelling?.aborted || (isItself && excludesItself)) break;
+    const options = ordinaryOptions(size, values, resizings);
     const row = await runner.attempt({ role, options, workMax: WORK.row }, cancelling);
     workLeft -= isSearched(row) ? row.work : 0;
-    if (hasFinding(row) || (sawAll(row) && runsAll(row, actions))) yield row as SearchedRow;
-    if (hasFinding(row)) return;
+    const counts = hasFinding(row) || (sawAll(row) && runsAll(row, actions));
+    if (counts) yield row as SearchedRow;
+    hasYielded ||= counts;
     const isTooLarge = isSearched(row) && !sawAll(row);
-    if (isTooLarge && best === null) return;
+    if (hasFinding(row) || (isTooLarge && best === null)) break;
     if (isTooLarge) rising.pop();
-    else best = tried;
+    else best = values;
     values = raised(best!, rising);
   }
+  return hasYielded;
 }
 
 /** Raises the first parameter that can rise, and moves it to the end of the list. Returns null if there is none. */

@@ -118,9 +118,9 @@ test("a row of another variant of the protocol covers nothing", () => {
   expect(rowsOf("pings.ts").report).toMatchObject({ exitCode: 11, parameters: { fast: true } });
 });
 
-test("the nodes stay as they are if a fault may take one away", () => {
-  writePings({ final: "p.nodes > 3" });
-  const { code, report } = rowsOf(
+test("a fault that may take a node away is off in a size with fewer nodes", () => {
+  writePings({ final: "nodes.every((i) => s.get(phase, i) === 2) || p.nodes > 3" });
+  const { code, rows } = rowsOf(
     "pings.ts",
     "--reduce",
     "--one-model",
@@ -129,5 +129,5 @@ test("the nodes stay as they are if a fault may take one away", () => {
     "--faults",
     "crash=1",
   );
-  expect([code, report.notes!.map(({ id }) => id)]).toEqual([152, ["not-checked:deadlocks"]]);
+  expect([code, rows]).toEqual([0, ["holds nodes=14, crash=1", "holds nodes=2, crash=0"]]);
 });
