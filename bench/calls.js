@@ -18,6 +18,7 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { ONE_MODEL_ENVIRONMENT } from "./measured-run.js";
 
 /** The statement of src/engine/evaluation/call-frame.ts that runs once for each call. */
 const COUNTING = "callCount.value++;";
@@ -50,7 +51,7 @@ try {
   const counter = copyWithCounter(tree, copy);
   const { status } = spawnSync(process.execPath, ["bin/dscheck.js", ...check, "--workers", "1"], {
     cwd: copy,
-    env: { ...process.env, DSCHECK_TYPES: "off" },
+    env: { ...ONE_MODEL_ENVIRONMENT, DSCHECK_TYPES: "off" },
     stdio: "inherit",
   });
   console.log(`\n${statSync(counter).size.toLocaleString("en")} calls of the spec`);

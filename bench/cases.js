@@ -57,7 +57,7 @@ export const CASES = [
     name: "raft with a restart, 5 nodes, idle steps skipped",
     command: ["specs/raft.ts", "--quiet"],
     parameters: { ...RAFT, nodes: 5, restart: 1 },
-    new: ["--skip-idle"],
+    new: ["--skip-idle", "--no-deadlock"],
     targets: { any: { cpuSeconds: 2 } },
   },
   {

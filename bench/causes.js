@@ -23,6 +23,7 @@ import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import { build } from "esbuild";
+import { ONE_MODEL_ENVIRONMENT } from "./measured-run.js";
 
 /** @typedef {import("./cause-subjects.ts").Subject} Subject */
 /** @typedef {import("./cause-scores.ts").Score} Score */
@@ -73,6 +74,7 @@ function violationOf({ spec, parameters, properties }, cache) {
       `--workers 1 --no-audit --max-seconds ${SECONDS_MAX} --format json --full-states --quiet`.split(" ");
     const { stdout } = spawnSync(process.execPath, ["bin/dscheck.js", ...words, ...options], {
       cwd: ROOT,
+      env: ONE_MODEL_ENVIRONMENT,
       encoding: "utf8",
       maxBuffer: 2 ** 28,
     });

@@ -11,6 +11,9 @@ import { spawn } from "node:child_process";
 /** The problem is not ours: told in one line, without a stack trace. */
 export class BenchError extends Error {}
 
+/** With this, the plain command is one search. It is no option, because older builds would refuse that. */
+export const ONE_MODEL_ENVIRONMENT = { ...process.env, DSCHECK_ONE_MODEL: "1" };
+
 /** Runs the command, keeps its exit code, and tells the CPU times on a stream that the command does not have. */
 const TIMED = '"$@" 3>&-; code=$?; times >&3; exit $code';
 
@@ -20,7 +23,7 @@ const TIMED = '"$@" 3>&-; code=$?; times >&3; exit $code';
  * @param {{ cwd: string, signal: AbortSignal, env?: NodeJS.ProcessEnv }} options aborting kills the command
  * @returns {Promise<MeasuredRun>}
  */
-export function measuredRun(command, { cwd, signal, env = process.env }) {
+export function measuredRun(command, { cwd, signal, env = ONE_MODEL_ENVIRONMENT }) {
   return new Promise((resolve, reject) => {
     signal.throwIfAborted();
     const start = performance.now();

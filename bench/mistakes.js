@@ -13,7 +13,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { BenchError, isBadCall, measuredRun } from "./measured-run.js";
+import { BenchError, isBadCall, measuredRun, ONE_MODEL_ENVIRONMENT } from "./measured-run.js";
 import { copyWith } from "./mistakes/edits.js";
 import { RAFT_MISTAKES } from "./mistakes/raft.js";
 import { ZAB_MISTAKES } from "./mistakes/zab.js";
@@ -34,13 +34,13 @@ function selected(only) {
 
 /**
  * Prints a row, and returns whether the check caught the mistake.
- * @type {(mistake: Mistake, options: string[], signal: AbortSignal) => Promise<boolean>}
+ * @type {(mistake: Mistake, options: string[], setting: { signal: AbortSignal, env: NodeJS.ProcessEnv }) => Promise<boolean>}
  */
-async function measure(mistake, options, signal) {
+async function measure(mistake, options, setting) {
   const cwd = mkdtempSync(join(tmpdir(), "dscheck-mistake-"));
   try {
     const command = [...DSCHECK, copyWith(mistake, cwd), ...options, ...COMMON];
-    const { code, output, cpuSeconds } = await measuredRun(command, { cwd, signal });
+    const { code, output, cpuSeconds } = await measuredRun(command, { cwd, ...setting });
     if (output === "")
       throw new BenchError(`${mistake.name}: dscheck exited with ${code}, and gave no report`);
     const { verdict, violations = [] } = JSON.parse(output);
@@ -58,10 +58,12 @@ async function printTable(mistakes, given) {
   const interrupt = new AbortController();
   process.on("SIGINT", () => interrupt.abort(new BenchError("ended by SIGINT")));
   console.log("| mistake | options | result | exit code | CPU s |\n|---|---|---|--:|--:|");
+  // Given options measure the command as a user runs it, with all its sizes.
+  const env = given.length > 0 ? process.env : ONE_MODEL_ENVIRONMENT;
   let caught = 0;
   for (const mistake of mistakes) {
     const options = given.length > 0 ? given : mistake.shownBy.split(" ").filter(Boolean);
-    if (await measure(mistake, options, interrupt.signal)) caught++;
+    if (await measure(mistake, options, { signal: interrupt.signal, env })) caught++;
   }
   console.log(`\n${caught} of ${mistakes.length} checks caught their mistake.`);
   if (given.length === 0 && caught < mistakes.length) process.exitCode = 1;

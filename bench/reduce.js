@@ -157,7 +157,7 @@ const ROWS = [
 const interrupt = new AbortController();
 process.once("SIGINT", () => interrupt.abort(new BenchError("interrupted")));
 
-const COMMON = "--types off --workers 1 --max-memory 8GiB --format json".split(" ");
+const COMMON = "--no-deadlock --types off --workers 1 --max-memory 8GiB --format json".split(" ");
 
 /** @type {(words: readonly string[]) => Promise<Measured>} */
 async function measure(words) {
@@ -198,7 +198,7 @@ try {
     console.log(name);
     const reduced = await measure([...words, "--reduce"]);
     print(reduced.method, reduced);
-    const ordinary = isCompared ? await measure([...words, "--no-deadlock"]) : reduced;
+    const ordinary = isCompared ? await measure(words) : reduced;
     if (isCompared) print("states", ordinary);
     if (target === undefined) continue;
     const isMet = target.isMet(reduced, ordinary);

@@ -4,7 +4,7 @@
  * PATTERN selects variants by name. Each check has one worker and the audit.
  *
  * After the first simulation, each command is one that dscheck has printed. The benchmark only adds the repair, the
- * fourth server, the option `--reduce`, which a large search advises, and a separate check of the violated lemma.
+ * fourth server, the option `--reduce` without deadlocks, and a separate check of the violated lemma.
  * Each pass counts only if the same command fails without the repair.
  */
 import { fileURLToPath } from "node:url";
@@ -122,7 +122,7 @@ async function measureVariant({ name, lemma }) {
   compareWithTarget(await secondsToShowRepair(repair), PRINTED_SECONDS);
   if (lemma === null) return;
 
-  const large = [...withFourServers(repair), "--reduce"];
+  const large = [...withFourServers(repair), "--reduce", "--no-deadlock"];
   const probe = await dscheck([...large, "--max-states", PROBE_SETS]);
   const faster = commandUnder("other\\s+properties:", probe.output);
   const withRounds = await secondsToHold(faster);

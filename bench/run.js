@@ -20,7 +20,7 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { compareWith } from "./against.js";
 import { compareForms } from "./collections/pairs.js";
-import { BenchError } from "./measured-run.js";
+import { BenchError, ONE_MODEL_ENVIRONMENT } from "./measured-run.js";
 import { compareWithPeers } from "./peers/peers.js";
 import { measureScale } from "./scale.js";
 
@@ -66,7 +66,7 @@ function run(spec, options, workers) {
         "json",
         "--quiet",
       ],
-      { stdio: ["ignore", "pipe", "inherit"] },
+      { stdio: ["ignore", "pipe", "inherit"], env: ONE_MODEL_ENVIRONMENT },
     );
     let text = "";
     child.stdout.on("data", (chunk) => {

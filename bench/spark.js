@@ -19,7 +19,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
-import { BenchError } from "./measured-run.js";
+import { BenchError, ONE_MODEL_ENVIRONMENT } from "./measured-run.js";
 import { ProcessTimes } from "./process-times.js";
 import { median } from "./ratios.js";
 
@@ -50,7 +50,7 @@ async function measured(words) {
     [DSCHECK, ...words, "--types", "off", "--format", "json", "--quiet"],
     {
       stdio: ["ignore", "pipe", "inherit"],
-      env: { ...process.env, ...LOOPBACK },
+      env: { ...ONE_MODEL_ENVIRONMENT, ...LOOPBACK },
     },
   );
   const stop = () => child.kill("SIGTERM");

@@ -27,7 +27,7 @@ const ROWS = [
   "examples/paper/vr.ts --set maxView=1 --set requests=3",
 ];
 
-const COMMON = "--reduce --types off --workers 1 --format json".split(" ");
+const COMMON = "--reduce --no-deadlock --types off --workers 1 --format json".split(" ");
 
 const interrupt = new AbortController();
 process.once("SIGINT", () => interrupt.abort(new BenchError("interrupted")));

@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { BenchError, measuredRun } from "../measured-run.js";
+import { BenchError, measuredRun, ONE_MODEL_ENVIRONMENT } from "../measured-run.js";
 import { criticalPath } from "./critical-path.js";
 
 const HOOK = fileURLToPath(new URL("barrier-log.cjs", import.meta.url));
@@ -28,7 +28,7 @@ export async function loggedCheck(tree, words, signal) {
   try {
     const log = join(directory, "barriers");
     const NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ""} --require ${JSON.stringify(HOOK)}`;
-    const env = { ...process.env, NODE_OPTIONS, DSCHECK_BARRIER_LOG: log };
+    const env = { ...ONE_MODEL_ENVIRONMENT, NODE_OPTIONS, DSCHECK_BARRIER_LOG: log };
     const command = [process.execPath, "bin/dscheck.js", ...words, "--quiet"];
     const { code, output, wallSeconds, cpuSeconds } = await measuredRun(command, { cwd: tree, signal, env });
     if (code !== 0) throw new BenchError(`${words.join(" ")} exited with ${code} in ${tree}`);
