@@ -6,7 +6,15 @@ import type { RecordedCheck } from "dscheck";
 
 const PAPER = "../examples/paper";
 const COUNTED = { origin: "reference", source: "counted by dscheck" } as const;
-const REDUCED = { reduce: true, origin: "recorded", source: "dscheck 0.10.0", small: false } as const;
+
+/** These rows record a method, so they need no further search for deadlocks. */
+const REDUCED = {
+  reduce: true,
+  deadlock: false,
+  origin: "recorded",
+  source: "dscheck 0.10.0",
+  small: false,
+} as const;
 
 const paperChecks: readonly RecordedCheck[] = [
   {

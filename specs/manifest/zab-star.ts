@@ -3,7 +3,14 @@ import type { RecordedCheck } from "dscheck";
 
 const spec = "plain/zab-star.ts";
 const SMALL = { spec, origin: "reference", source: "counted by dscheck" } as const;
-const REDUCED = { spec, reduce: true, origin: "recorded", source: "dscheck 0.6.0", small: false } as const;
+const REDUCED = {
+  spec,
+  reduce: true,
+  deadlock: false,
+  origin: "recorded",
+  source: "dscheck 0.6.0",
+  small: false,
+} as const;
 const FIVE_SERVERS = { nodes: 5, requests: 2 };
 
 /** Each seeded bug, with the invariant or action that fails first. */

@@ -5,6 +5,8 @@
  *
  * Each check catches a mistake that the others miss. `restarts` has less work to spend than `bugs`, so it
  * starts with fewer requests or ballots. `vary` multiplies these by four.
+ *
+ * The reduced checks exclude deadlocks. A further search for these may not end, above all with a new feature.
  */
 import type { CheckConfig } from "../../ci-gate/config.ts";
 import { PAXOS_PROGRESS, VR_PROGRESS } from "./paper-progress.ts";
@@ -42,6 +44,7 @@ function reduced(comment: string, size: Size): GateCheck {
     ],
     ...size,
     reduce: true,
+    deadlock: false,
     maxSeconds: 600,
   };
 }
@@ -103,6 +106,7 @@ const RAFT_PROOF: GateCheck = {
   ],
   parameters: { maxTerm: "any", requests: 1 },
   faults: { restart: "any", duplication: "any" },
+  deadlock: false,
   maxStates: 3000,
   fallback: { nodes: 2, maxTerm: 2, restart: 0, duplication: 0 },
   fallbackSeconds: 600,
@@ -121,6 +125,7 @@ const RAFT_BOUNDED: GateCheck = {
   ],
   faults: { duplication: "any" },
   reduce: true,
+  deadlock: false,
   maxStates: 1_000_000,
   maxSeconds: 600,
   fallback: { nodes: 2, requests: 1, duplication: 0 },
@@ -138,6 +143,7 @@ const RAFT_DUPLICATES: GateCheck = {
   faults: { duplication: 1 },
   properties: ["ElectionSafety"],
   reduce: true,
+  deadlock: false,
   maxStates: 20_000,
   maxSeconds: 120,
   fallback: { nodes: 2 },

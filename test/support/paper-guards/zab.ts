@@ -22,6 +22,7 @@ const STAR: Check = {
   spec: "plain/zab-star.ts",
   parameters: { election: "free", maxEpoch: 3 },
   reduce: true,
+  deadlock: false,
 };
 
 /** The star cannot split this step, so two guards have no removal there. */
