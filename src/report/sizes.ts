@@ -1,5 +1,4 @@
 /** The rows of a check that has searched several sizes of its model. Each row claims only what its own search has shown. */
-import type { ReportedConclusion } from "./conclusion.ts";
 import type { Note } from "./notes.ts";
 
 /** One search of one size. */
@@ -33,7 +32,7 @@ export interface SizeRow {
   /** What the search has stored. A simulation counts its steps. Absent for a skipped row. */
   readonly size?: { readonly count: number; readonly unit: "state" | "set" | "case" | "step" };
   /** What the search has left out. Absent for a skipped row. */
-  readonly notChecked?: Pick<ReportedConclusion["notChecked"], "properties" | "deadlocks">;
+  readonly notChecked?: { readonly properties: readonly string[]; readonly deadlocks: boolean };
   /** The same in words, such as "safety only"; absent if the search has checked everything. */
   readonly scope?: string;
   /** The command that searches only this size. Absent for a skipped row. */
