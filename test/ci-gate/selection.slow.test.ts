@@ -57,11 +57,11 @@ function configure(...checks: Omit<CheckConfig, "spec">[]): void {
 
 test("ci names the properties that no check covers, also from cached results", { tags: "costly" }, () => {
   const larger = { parameters: { tries: 2 }, only: "safety", skipProperties: ["NeverDone", "Sane"] } as const;
-  configure({ reduce: true }, larger);
+  configure({ reduce: true, only: "safety" }, larger);
   const warning = "No check covers the properties Answered and NeverDone of spec.ts.";
   expect(run(PROPERTIES, "ci")).toEqual([0, expect.stringContaining(warning)]);
   expect(readFileSync(join(scratch.directory, "dscheck-report/summary.md"), "utf8")).toContain(warning);
-  configure({ reduce: true }, larger, { only: "temporal" });
+  configure({ reduce: true, only: "safety" }, larger, { only: "temporal" });
   const { totals, uncovered } = JSON.parse(run(PROPERTIES, "ci --format json")[1]);
   expect([totals.cached, uncovered]).toEqual([2, [{ spec: "spec.ts", properties: ["NeverDone"] }]]);
 });
@@ -69,7 +69,7 @@ test("ci names the properties that no check covers, also from cached results", {
 const HUGE = `${FINAL} const count = m.cell("count", 0);
   m.action("Count", { by: [0, 1] }, (s, { by }) => s.spend(tries).update(count, (n) => n + by));`;
 
-test("a search that is too large gets a smaller setting, and --fail-fast still runs the simulation", {
+test("a search that is too large gets the command for smaller sizes, and --fail-fast still runs the simulation", {
   tags: "costly",
 }, () => {
   configure(
@@ -77,7 +77,7 @@ test("a search that is too large gets a smaller setting, and --fail-fast still r
     { simulate: true, maxStates: 50 },
   );
   const [code, text] = run(HUGE, "ci --fail-fast --no-cache");
-  expect(text).toMatch(/smaller, set parameters\.tries to \d+\. A trial of this model has ended/);
+  expect(text).toMatch(/largest size that holds, .* run: npx dscheck spec\.ts .*--set tries=1000000/);
   expect([code, text]).toEqual([1, expect.stringContaining("ok spec.ts simulate")]);
 });
 

@@ -13,7 +13,7 @@ afterAll(() => scratch.remove());
 const reportOf = (words: string[]) => JSON.parse(inNewProcess([...words, "--format", "json"]).stdout);
 
 test.for(CHECKS_BY_PATHS)("$name: $verdict", (check) => {
-  const report = reportOf([...argumentsOf(check, scratch.directory), "--reduce"]);
+  const report = reportOf([...argumentsOf(check, scratch.directory), "--reduce", "--no-deadlock"]);
   expect(report).toMatchObject({ verdict: check.verdict, error: null });
 });
 

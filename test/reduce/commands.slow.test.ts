@@ -105,7 +105,7 @@ test.each([
   ["--skip-property C", "--skip-property C --skip-property A --skip-property B"],
   ["--property A --property B --property Low", "--property Low"],
 ])("after %s, the report gives the command with which rounds apply", (given, advised) => {
-  const run = (words: string) => dscheck([echoes, "--reduce", ...words.split(" ")]).stdout;
+  const run = (words: string) => dscheck([echoes, "--reduce", "--no-deadlock", ...words.split(" ")]).stdout;
   const [, command] = /A and B prevent rounds.*\n(.*)/.exec(run(given))!;
   expect(command.match(/--\S*property \w+/g)?.join(" ")).toBe(advised);
   expect(run(advised)).toContain("steps were taken in the order of their rounds");

@@ -16,7 +16,12 @@ test.for([
   { tags: "costly" },
   async ([protocol, values]) => {
     const copy = scratch.write("copy.ts", readFileSync(join(ROOT, `specs/plain/${protocol}.ts`), "utf8"));
-    const report = await checked(copy, { set: { nodes: 2, ...values }, reduce: true, strict: true });
+    const report = await checked(copy, {
+      set: { nodes: 2, ...values },
+      reduce: true,
+      deadlock: false,
+      strict: true,
+    });
     expect([report.exitCode, report.notes ?? []]).toEqual([0, []]);
   },
 );

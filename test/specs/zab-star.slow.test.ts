@@ -112,7 +112,7 @@ describe("the command", () => {
 
   test("names the faults and the assumption in its report", { tags: "costly" }, () => {
     const { code, text } = run(
-      "specs/plain/zab-star.ts --reduce --strict --set election=free --faults restart=any",
+      "specs/plain/zab-star.ts --reduce --no-deadlock --strict --set election=free --faults restart=any",
     );
     expect(text).toContain("any number of disconnects and restarts");
     expect(text).toContain("Assumed but not checked: ordering the steps by leader hides no violation");

@@ -13,7 +13,7 @@ test("Raft holds with three nodes", () => {
 });
 
 test("Raft holds with five nodes", () => {
-  expect(clone.report("specs/raft.ts --nodes 5")).toMatchObject({
+  expect(clone.report("specs/raft.ts --nodes 5 --one-model")).toMatchObject({
     verdict: "holds-within",
     states: { generated: 5_455_540, distinct: 883_455 },
   });

@@ -1,17 +1,14 @@
-/** "any" covers the bounded models only if the parameter is only a limit. The check and the advice ask the same question. */
+/** "any" covers the bounded models only if the parameter is only a limit. The check and diff ask the same question. */
 import { createRequire } from "node:module";
 import { afterAll, expect, test } from "vitest";
+import { checkOptions } from "../../../src/options/options.ts";
 import { EXIT } from "../../../src/system/errors.ts";
 import { dscheck, Scratch } from "../../cli/binary.ts";
 
-// A bundle imports the built package, and is loaded in a thread.
+// A thread needs the built package.
 const require = createRequire(import.meta.url);
-const built: typeof import("../../../src/load/spec-thread.ts") &
-  typeof import("../../../src/load/bundle.ts") = {
-  ...require("../../../dist/load/spec-thread.js"),
-  ...require("../../../dist/load/bundle.js"),
-};
-const ADVICE = new URL("../../../dist/check/trials/thread.js", import.meta.url);
+const built: typeof import("../../../src/load/spec-thread.ts") = require("../../../dist/load/spec-thread.js");
+const DIFF = new URL("../../../dist/diff/diff-worker.js", import.meta.url);
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -44,7 +41,10 @@ const AT_LIMIT =
 
 function run(text: string, words: string) {
   scratch.write("terms.ts", text);
-  const ran = dscheck(["terms.ts", "--workers", "1", ...words.split(" ")], scratch.directory);
+  const ran = dscheck(
+    ["terms.ts", "--workers", "1", "--no-deadlock", ...words.split(" ")],
+    scratch.directory,
+  );
   return { ...ran, text: (ran.stdout + ran.stderr).replaceAll(/\s+/g, " ") };
 }
 
@@ -112,16 +112,14 @@ test.each([
   ["is read by an invariant", spec(IN_RANGE), 5, null],
   ["is read despite allowsAny", spec(IN_RANGE, "allowsAny: true,"), 5, null],
   ["changes a step", spec(AT_LIMIT), 5, null],
-])("the parameter that the advice lifts, if it %s", async (_, text, maxTerm, lifted) => {
-  const bundled = await built.bundle(scratch.write("advised.ts", text));
-  const thread = new built.SpecThread<typeof import("../../../src/check/trials/thread.ts")>(ADVICE);
-  const request = {
-    file: "advised.ts",
-    bundle: built.bundleData(bundled),
-    parameters: { maxTerm },
-    properties: null,
-  };
-  expect(await thread.callOnce("answer", "parameterOfRounds", request, null).finally(bundled.dispose)).toBe(
-    lifted,
-  );
+])("the parameter that diff lifts, if it %s", async (_, text, maxTerm, lifted) => {
+  const thread = new built.SpecThread<typeof import("../../../src/diff/diff-worker.ts")>(DIFF);
+  const { parameters } = checkOptions({ set: { maxTerm } }, "program");
+  try {
+    await thread.call("load", scratch.write("repair.ts", text));
+    await thread.call("declare", parameters);
+    expect(await thread.call("parameterOfRounds", parameters, null)).toBe(lifted);
+  } finally {
+    await thread.end();
+  }
 });

@@ -1,7 +1,6 @@
-/** The advice for a search that is too large. test/nightly/follow-advice.test.ts tests it on running searches. */
+/** The advice for a search that is too large. */
 import { readFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
-import { ranked } from "../../../src/check/remedies/remedy.ts";
 import { dscheck, Scratch, specText } from "../../cli/binary.ts";
 
 const scratch = new Scratch();
@@ -13,22 +12,10 @@ function nextAt(states: number, file: string, ...options: string[]): string {
   return stdout.slice(stdout.indexOf("\nNext"), stdout.indexOf("\nCommand")).replaceAll(/\s+/g, " ");
 }
 
-test("the remedy that has saved the most comes first", () => {
-  const remedy = (factor: number) => ({ reason: `By ${factor}.`, evidence: "Tried.", factor, change: null });
-  expect(ranked([remedy(2), remedy(30), remedy(4)]).map(({ reason }) => reason)).toEqual([
-    "By 30.",
-    "By 4.",
-    "By 2.",
-  ]);
-});
-
-test("the default report has both remedies for Paxos, and the bug finder", { tags: "costly" }, () => {
+test("the default report advises m.ignore for Paxos, and several sizes", { tags: "costly" }, () => {
   const text = nextAt(120_000, "examples/paper/paxos.ts");
-  expect(text).toMatch(
-    /^ Next Check safety with --reduce.* local states instead of .* npx dscheck \S+ --reduce /,
-  );
-  expect(text).toContain("npx dscheck examples/paper/paxos.ts --simulate --vary");
-  expect(text).toMatch(/Add m\.ignore\(net\).* saved a factor of \d/);
+  expect(text).toMatch(/^ Next Add m\.ignore\(net\).* saved a factor of \d/);
+  expect(text).toMatch(/To search smaller sizes too, .*: npx dscheck examples\/paper\/paxos\.ts/);
 });
 
 test("m.ignore is not advised if every message can have an effect later", { tags: "costly" }, () => {
@@ -53,25 +40,20 @@ test("a handler that refuses with a bare return is named with its line", { tags:
   expect(text).not.toContain("Add m.ignore");
 });
 
-test("without another remedy, the advice is a lower bound with which the search ends", {
-  tags: "costly",
-}, () => {
+test("a stop of one model advises the command without its limit on states", () => {
   const model = `
-    const top = m.bound("top", p.top);
     const nodes = m.orderedIds("node", 6);
     const counters = m.perNode("counters", nodes, 0);
-    m.action("Count", { i: nodes }, (s, { i }) =>
-      s.within(top, s.get(counters, i) + 1) && s.update(counters, i, (count) => count + 1));
+    m.action("Count", { i: nodes }, (s, { i }) => s.get(counters, i) < p.top && s.update(counters, i, (count) => count + 1));
     m.invariant("Positive", {}, () => true);`;
   const parameters = 'top: integer({ default: 50, meaning: "the highest count" })';
   const file = scratch.write("counters.ts", specText({ model, parameters }));
-  // 2 * 5^6 states. The next trial has top=8.
-  expect(nextAt(120_000, file)).toMatch(
-    /^ Next Lower top\. .* ended with 31,250 states\. .* npx dscheck \S+ --set top=4 /,
+  expect(nextAt(110_000, file, "--set", "top=40", "--one-model")).toMatch(
+    /^ Next To search smaller sizes too, .*?: npx dscheck \S+ --set top=40(?! --)/,
   );
 });
 
-test("a short search gets no remedy, because no trial supports one", () => {
+test("a short search gets no advice on its size", () => {
   expect(nextAt(1000, "examples/paper/vr.ts", "--verbose")).not.toMatch(/m\.ignore|--reduce/);
 });
 

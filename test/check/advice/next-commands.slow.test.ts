@@ -42,7 +42,9 @@ test("the simulation after --skip-idle looks for no deadlock, and both commands 
 });
 
 test.for(["--reduce", "--set maxTerm=any"])("a stopped search of sets (%s) offers a simulation", (option) => {
-  const commands = nextCommands("examples/paper/raft.ts", ...option.split(" "), "--max-states", "50");
+  const advised = nextCommands("examples/paper/raft.ts", ...option.split(" "), "--max-states", "50");
+  // On a slow machine, the command for several sizes comes first.
+  const commands = advised.filter((command) => command.includes("--simulate"));
   expect(commands).toEqual([expect.stringMatching(/^(?!.*--reduce).* --no-deadlock --simulate --vary$/)]);
   const { stdout } = dscheck([...commands[0].split(" "), "--max-states", "200", "--workers", "1"]);
   expect(stdout).toContain("NOTHING FOUND");

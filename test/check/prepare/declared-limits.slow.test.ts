@@ -60,7 +60,8 @@ test.each([
 });
 
 test("with any number of rounds, a budget of 0 is a bound although its action reads it", () => {
-  const words = "examples/paper/raft.ts --nodes 2 --set maxTerm=any --set requests=0 --no-strict --workers 1";
+  const words =
+    "examples/paper/raft.ts --nodes 2 --set maxTerm=any --set requests=0 --no-strict --no-deadlock --workers 1";
   const text = dscheck(words.split(" ")).stdout.replaceAll(/\s+/g, " ");
   expect(text).toContain("Bounds nodes=2, requests=0 ");
   expect(text).toContain("ClientRequest is never enabled: the budget that it spends is 0 (requests=0)");

@@ -41,7 +41,7 @@ test("a limit leads to the bounded search, and the log, an annotation, the summa
   ]);
 });
 
-test("a fallback that is too large names its limit, and only a value that a trial supports", {
+test("a fallback that is too large names its limit, and the command for its smaller sizes", {
   tags: "costly",
 }, () => {
   const fallback = { nodes: 5, ballots: 4 };
@@ -53,7 +53,7 @@ test("a fallback that is too large names its limit, and only a value that a tria
   });
   expect(log).toContain("FELL BACK to nodes=5, ballots=4.");
   expect(log).toContain("the field fallbackSeconds sets this limit of 1 s");
-  expect(log).not.toMatch(/ to \d+(?! and|\. A trial)\b/);
+  expect(log).toMatch(/largest size that holds, .* run: npx dscheck paxos\.ts .*--set ballots=4/);
   expect(code).toBe(1);
 });
 

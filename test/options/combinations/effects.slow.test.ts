@@ -72,6 +72,7 @@ const EVIDENCE: Readonly<Record<Option | Exclude<CommandMode, "check" | "tlc" | 
   nodes: hasParameter("nodes"),
   set: hasParameter("Top"),
   faults: hasParameter("breaks"),
+  oneModel: { inSearch: ({ options }) => options.given.oneModel === true },
   config: hasFile("config"),
   library: hasFile("library"),
   messageFields: { inSearch: ({ options }) => options.files.messageFields === "none" },

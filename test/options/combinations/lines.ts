@@ -25,6 +25,7 @@ export const WORDS: Readonly<Record<CommandMode | Option, readonly string[]>> = 
   nodes: ["--nodes", "2"],
   set: ["--set", "Top=5"],
   faults: ["--faults", "breaks=1"],
+  oneModel: ["--one-model"],
   config: ["--config", inDirectory("Full.cfg")],
   library: ["--library", DIRECTORY],
   messageFields: ["--message-fields", "none"],

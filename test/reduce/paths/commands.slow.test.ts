@@ -32,7 +32,8 @@ const spec = scratch.write(
   }),
 );
 
-const check = (...words: string[]) => dscheck([spec, "--reduce", ...words], scratch.directory);
+const check = (...words: string[]) =>
+  dscheck([spec, "--reduce", "--no-deadlock", ...words], scratch.directory);
 const reportOf = (...words: string[]) => JSON.parse(check(...words, "--format", "json").stdout);
 const inOneLine = (text: string): string => text.replaceAll(/\s+/g, " ");
 const reasonsOf = ({ attempts }: { attempts: { objection?: { reason: string } }[] }) =>

@@ -247,10 +247,3 @@ test("a restart is logged once with its time and reason, and later lines keep it
     "earlier attempts reached 2.25k sets\n",
   ]);
 });
-
-test("the violation of a simulation beside the search is logged at once, and only once", () => {
-  const { written, line } = stream(false);
-  const simulated = "Low is violated:\n  npx dscheck spec.ts --simulate";
-  for (const seconds of [5, 6]) line.show(progress({ seconds, simulated }));
-  expect(written).toEqual(["Found     Low is violated:\n            npx dscheck spec.ts --simulate\n"]);
-});

@@ -10,7 +10,13 @@ import { filesOf, MODELS } from "../../tla/models.ts";
 import { RUNS } from "../../tla/runs.ts";
 import { type Call, type Called, inOneProcess } from "./in-one-process.ts";
 
-const MODES = [{}, { continue: true }, { simulate: true, seed: 1 }, { reduce: true }, { symmetry: false }];
+const MODES = [
+  {},
+  { continue: true },
+  { simulate: true, seed: 1 },
+  { reduce: true, only: "safety" },
+  { symmetry: false },
+];
 
 function shuffled<Item>(items: readonly Item[], seed: number): Item[] {
   return fc.sample(fc.shuffledSubarray([...items], { minLength: items.length }), { seed, numRuns: 1 })[0];

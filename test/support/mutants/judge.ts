@@ -56,7 +56,11 @@ export async function judge(
     const { failure } = search(spec, { ...values, ...off }, options);
     if (failure === null) continue;
     const why = `${failure} with ${JSON.stringify(off)}`;
-    const { exitCode, shortcuts } = await checkEdited(subject.spec, mutant, { set: values, reduce });
+    const { exitCode, shortcuts } = await checkEdited(subject.spec, mutant, {
+      set: values,
+      reduce,
+      deadlock: !reduce,
+    });
     if (exitCode !== 0) return { outcome: "revealed", why };
     const names = String(off.unreduced ?? off["shortcuts-off"]).split("+");
     const isNamed = shortcuts?.untested.some(

@@ -13,13 +13,13 @@ const SMALL = { nodes: 2, maxTerm: "any", requests: 1 };
 
 function check(edits: readonly Edit[], parameters: Record<string, number | string> = {}) {
   scratch.write("raft.ts", paperRaft(...edits));
-  return checked(join(scratch.directory, "raft.ts"), { set: { ...SMALL, ...parameters } });
+  return checked(join(scratch.directory, "raft.ts"), { set: { ...SMALL, ...parameters }, deadlock: false });
 }
 
 function command(edits: readonly Edit[], words: string) {
   scratch.write("raft.ts", paperRaft(...edits));
   const { code, stdout, stderr } = dscheck(
-    ["raft.ts", "--workers", "1", ...words.split(" ")],
+    ["raft.ts", "--workers", "1", "--no-deadlock", ...words.split(" ")],
     scratch.directory,
   );
   return { code, text: (stdout + stderr).replaceAll(/\s+/g, " ") };
@@ -98,9 +98,4 @@ test("a leader that counts a stale reply loses an entry with four requests", { t
   expect(dscheck(["replay", "stale.yaml"], scratch.directory).stdout).toContain(
     "violated:LeaderCompleteness: met",
   );
-});
-
-test("a large bounded search prints the command for any number of terms", { tags: "costly" }, () => {
-  const { text } = command([], "--max-states 120000");
-  expect(text).toMatch(/any number of rounds\..* a factor of .* npx dscheck raft\.ts --set maxTerm=any /);
 });
