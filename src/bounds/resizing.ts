@@ -21,7 +21,7 @@ export interface Resizing {
   readonly lowest: number;
   /** The value if even the lowest values are too large: no fault, and two nodes if nothing else depends on their number. */
   readonly least: number;
-  /** `value`, or a small number in place of "any". */
+  /** `value`, or a small number in place of "any" if the spec accepts that. */
   readonly usual: number;
   /** Another parameter that may have to change with this one, such as the size of a quorum. */
   readonly tiedTo?: string;
@@ -79,14 +79,14 @@ export function resizingsOf(spec: Spec, given: SizedModel): Resizing[] {
   let smallest = given.parameters;
   for (const role of ["bound", "fault", "ids", "cluster"] as const)
     for (const { name, value, limits } of all.filter((one) => one.role === role)) {
-      const usual = Number.isFinite(value) ? value : standInForAny(spec, name, role);
+      const usual = Number.isFinite(value) ? value : standInForAny(spec, given, name, role);
       const floor =
         role === "cluster" ? clusterFloor(spec, given, name, needNodes) : floorOf(spec, name, role);
       const lowest = lowestAccepted(spec, smallest, name, [floor, usual]);
-      if (name in smallest) smallest = { ...smallest, [name]: lowest };
+      if (name in smallest && lowest < value) smallest = { ...smallest, [name]: lowest };
       const step = stepOf(spec, given, { name, role, value });
-      const least =
-        role === "fault" ? 0 : role === "cluster" && isFree ? Math.min(lowest, FEWEST_NODES) : lowest;
+      const fewest = role === "fault" ? 0 : role === "cluster" && isFree ? FEWEST_NODES : lowest;
+      const least = fewest < lowest && accepts(spec, smallest, name, fewest) ? fewest : lowest;
       resizings.push({
         name,
         role,
@@ -170,9 +170,7 @@ function stepOf(
       hasWord(computesWith(name)) || BYZANTINE.test(`${name} ${spec.parameters[name].meaning}`);
     if (isAssumed) return null;
   }
-  const isAccepted = (step: number): boolean =>
-    startableWith(spec, { ...given.parameters, [name]: value + step }) !== null;
-  return STEPS[role].find(isAccepted) ?? null;
+  return STEPS[role].find((step) => accepts(spec, given.parameters, name, value + step)) ?? null;
 }
 
 function floorOf(spec: Spec, name: string, role: Resizing["role"]): number {
@@ -193,9 +191,18 @@ function clusterFloor(spec: Spec, given: SizedModel, name: string, needNodes: re
   return Math.max(LOWEST.cluster, Number(areUsual ? spec.parameters[name].default : given.parameters[name]));
 }
 
-function standInForAny(spec: Spec, name: string, role: Resizing["role"]): number {
+/** Returns Infinity if the spec insists on "any". */
+function standInForAny(spec: Spec, given: SizedModel, name: string, role: Resizing["role"]): number {
   const usual = Number(spec.withLimits({ [name]: spec.parameterNamed(name)!.default })[name]);
-  return Math.max(role === "fault" ? LOWEST.fault : LOWEST.rounds, Number.isFinite(usual) ? usual : 0);
+  const standIn = Math.max(
+    role === "fault" ? LOWEST.fault : LOWEST.rounds,
+    Number.isFinite(usual) ? usual : 0,
+  );
+  return role !== "fault" || accepts(spec, given.parameters, name, standIn) ? standIn : Infinity;
+}
+
+function accepts(spec: Spec, values: ParameterValues, name: string, value: number): boolean {
+  return startableWith(spec, { ...values, [name]: value }) !== null;
 }
 
 function lowestAccepted(
@@ -207,6 +214,6 @@ function lowestAccepted(
   const declared = spec.parameterNamed(name);
   const first = Math.max(floor, declared?.type === "integer" ? declared.min : 0);
   for (let value = first; value < Math.min(highest, first + TRIED_VALUES_MAX); value++)
-    if (startableWith(spec, { ...values, [name]: value }) !== null) return value;
+    if (accepts(spec, values, name, value)) return value;
   return highest;
 }

@@ -9,18 +9,26 @@ interface Parts {
   readonly model?: string;
   readonly nodes?: string;
   readonly fields?: string;
+  readonly parameters?: string;
 }
 
 /** Each node sends `pings` messages to itself, and counts those that arrive. */
-function writePings({ final = "true", model = "", nodes = "p.nodes", fields = "" }: Parts = {}) {
+function writePings({
+  final = "true",
+  model = "",
+  nodes = "p.nodes",
+  fields = "",
+  parameters = "",
+}: Parts = {}) {
   scratch.write(
     "pings.ts",
-    `import { defineSpec, flag, integer } from "dscheck";
+    `import { defineSpec, faultBudget, flag, integer } from "dscheck";
 export default defineSpec({
   name: "pings",
   parameters: {
     nodes: integer({ default: 2, min: 1, max: 30, meaning: "nodes" }),
     fast: flag({ default: false, meaning: "a variant" }),
+    ${parameters}
   },
   ${fields}
   model(m, p) {
@@ -130,4 +138,13 @@ test("a fault that may take a node away is off in a size with fewer nodes", () =
     "crash=1",
   );
   expect([code, rows]).toEqual([0, ["holds nodes=14, crash=1", "holds nodes=2, crash=0"]]);
+});
+
+test('a fault keeps the value "any" in a smaller size, if the spec accepts no other', () => {
+  writePings({
+    parameters: 'restart: faultBudget({ default: "any", meaning: "restarts" }),',
+    fields: 'assumptions: [{ holds: (p) => p.restart === Infinity, meaning: "restart must be any" }],',
+  });
+  const { code, rows } = rowsOf("pings.ts", "--reduce", "--one-model", "--nodes", "14");
+  expect([code, rows]).toEqual([0, ["holds nodes=14", "holds nodes=3"]]);
 });
