@@ -16,7 +16,7 @@ const after = (text, added) => [text, text + added];
 const before = (text, added) => [text, added + text];
 
 const PARAMETER_FIXED = before(
-  "  },\n  model(m, p) {",
+  "  },\n  checks: [",
   '    fixed: flag({ default: false, meaning: "the repair" }),\n',
 );
 

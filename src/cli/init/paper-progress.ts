@@ -51,7 +51,7 @@ export const PAXOS_PROGRESS = `
 /** Adds the parameter `progress` to the text of a spec, and ends its model with `properties`. */
 export function withProgress(text: string, properties: string): string {
   const withImport = /\bflag\(/.test(text) ? text : inserted(text, " integer, type ", " flag,");
-  const withParameter = inserted(withImport, "  },\n  model(m, p) {", PARAMETER);
+  const withParameter = inserted(withImport, "  },\n  checks: [", PARAMETER);
   return inserted(withParameter, "  },\n});\n", properties);
 }
 
