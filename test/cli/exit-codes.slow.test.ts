@@ -44,7 +44,8 @@ export default defineSpec({
     const alive = m.cell("alive", p.nodes);
     const lost = m.cell("lost", false);
     m.action("Fail", (s) => s.get(alive) > 0 && s.spend(failures).set(alive, s.get(alive) - 1), { fault: true });
-    m.action("Serve", (s) => s.get(alive) > 0 && s.set(lost, p.nodes > 2 && !p.fixed));
+    const turn = m.cell("turn", false);
+    m.action("Serve", (s) => s.get(alive) > 0 && s.set(turn, !s.get(turn)).set(lost, p.nodes > 2 && !p.fixed));
     m.invariant("Kept", (s) => !s.get(lost));
   },
 });`;

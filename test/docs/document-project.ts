@@ -10,7 +10,7 @@ import type { CheckReport } from "../../src/report/formats/json.ts";
 import { cached } from "../../src/util/maps.ts";
 import { cleanEnvironment, dscheck, type Ran, ROOT, Scratch } from "../cli/binary.ts";
 import { COMPILER } from "../support/compiler.ts";
-import { IS_FULL, smallOrLarge } from "../support/full.ts";
+import { smallOrLarge } from "../support/full.ts";
 import { withoutProgress } from "../support/progress.ts";
 
 const VITEST = join(ROOT, "node_modules/vitest/vitest.mjs");
@@ -45,7 +45,7 @@ function runSample(words: readonly string[], directory: string, { hasSizes }: Sa
   const workers = isCheck && !words.includes("--workers") ? ["--workers", "1"] : [];
   const seconds = words.includes("--vary") ? ["--max-seconds", "240"] : [];
   const sized = LARGE_SAMPLES.includes(words.join(" ")) ? smallOrLarge(withTwoNodes(words), words) : words;
-  const environment = { ...WITH_TYPES, ...((hasSizes || IS_FULL) && WITH_SIZES) };
+  const environment = { ...WITH_TYPES, ...(smallOrLarge(hasSizes, true) && WITH_SIZES) };
   return dscheck([...sized, ...workers, ...seconds], directory, environment);
 }
 

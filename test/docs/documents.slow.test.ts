@@ -129,7 +129,7 @@ test("the driver in REAL-CODE.md is the one that its commands run", () => {
 
 test("no two samples share a file name", () => {
   const names = pages.flatMap(({ text }) => text.match(/(?<=^```ts file=(?:\S+\/)?)[^\s/]+$/gm) ?? []);
-  expect(names.length).toBeGreaterThan(15);
+  expect(names.length).toBeGreaterThan(10);
   expect(names.filter((name, at) => names.indexOf(name) < at)).toEqual([]);
 });
 

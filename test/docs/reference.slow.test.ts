@@ -143,7 +143,7 @@ describe("its examples", () => {
     // What the rows of a table do to the state, the protocol would not.
     const only = parts.includes(ROWS) ? ["--no-properties"] : [];
     // These examples only declare something, which a whole spec would also use.
-    const unused = ["--allow-note", "vacuous:Linearizable,unused:onRestart"];
+    const unused = ["--allow-note", "vacuous:Linearizable,unused:onRestart,unwritten:log"];
     const { verdict, error, coverage } = project.check([file, "--no-deadlock", ...unused, ...only]);
     expect({ error, verdict }).toEqual({ error: null, verdict: expect.stringMatching(/^holds/) });
     const idle = Object.entries(coverage!.actions).filter(([, { enabled }]) => enabled === 0);

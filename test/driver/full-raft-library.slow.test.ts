@@ -165,7 +165,11 @@ describe("the entries that are read just before a crash in the same step", () =>
   });
 
   test("raise no alarm if they are on the disk", async () => {
-    const report = await reportOf({ bug: "writes-after-read", set });
+    // A single node sends nothing, and has no follower.
+    const report = await reportOf(
+      { bug: "writes-after-read", set },
+      { allowNotes: ["never-enabled:Deliver", "vacuous:MatchGrows", "vacuous:NextAboveMatch"] },
+    );
     expect(report).toMatchObject(PASSES);
   });
 });

@@ -92,6 +92,7 @@ describe("a driver function", () => {
       export default defineSpec({ name: "reading", model(m) {
         const nodes = m.orderedIds("node", 2);
         const cluster = m.implementation("server", nodes, { driver, network: m.network("net", nodes, { kind: "bag" }) });
+        m.accept("never-enabled:Deliver", "the driver sends nothing");
         m.action("Go", { i: nodes }, (s, { i }) => cluster.input(s, i, "go"));
         m.invariant("Small", { i: nodes }, (s, { i }) => cluster.view(s, i).count < 3);
       } });`,
@@ -204,6 +205,7 @@ async function checkSmall(driver: string, model: string): Promise<[number, strin
       const driver = ({ send }) => { let n = 0; return { deliver() {}, view: () => ({ n }), digest: () => "", ${driver} }; };
       const cluster = m.implementation("server", nodes, { driver, network: m.network("net", nodes, { kind: "bag" }) });
       const twice = m.budget("twice", 2);
+      m.accept("never-enabled:Deliver", "most of these drivers send nothing");
       m.action("Go", (s) => cluster.input(s.spend(twice), i, "go"));
       ${model}
     } });`,

@@ -22,16 +22,13 @@ describe("a driver function whose data loses nothing that is read", () => {
     ["getter-view.ts", "view"],
     ["instance-argument.ts", "argument"],
     ["callback.ts", "done"],
-  ])("%s holds, with a note on the field %s", async (spec, field) => {
-    expect(await check(spec, { expect: "holds-without-warnings" })).toMatchObject({
-      exitCode: 0,
+  ])("%s holds, but has a doubt about the field %s", async (spec, field) => {
+    expect(await check(spec, {})).toMatchObject({
+      exitCode: 150,
+      verdict: expect.stringMatching(/^holds/),
       states: { generated: 21, distinct: 15 },
       noteIds: [`driver-data:${field}`],
     });
-  });
-
-  test("fails under --strict", async () => {
-    expect((await check("getter-view.ts", { strict: true, types: "off" })).exitCode).toBe(150);
   });
 });
 

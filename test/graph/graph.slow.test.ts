@@ -86,7 +86,8 @@ describe("a graph", () => {
       const steps = m.budget("steps", 1);
       for (const place of ["end", "trap", "bound"])
         m.action(`To_${place}`, {}, (s) => (s.get(at) === "start" ? s.set(at, place) : undefined));
-      m.action("Spend", {}, (s) => (s.get(at) === "bound" ? s.spend(steps) : undefined));
+      const turn = m.cell("turn", false);
+      m.action("Spend", {}, (s) => s.get(at) === "bound" && s.spend(steps).set(turn, !s.get(turn)));
       m.final("End", (s) => s.get(at) === "end");
     });
     const graph = graphOf(model);

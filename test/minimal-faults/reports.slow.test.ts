@@ -49,7 +49,7 @@ test("a wrong option replaces an old report too", () => {
 
 test("shows each note once, and calls a function unused only if no search used it", () => {
   const { code, stdout, stderr } = minimal(NOTED, "outage=1");
-  expect(code, stderr).toBe(0);
+  expect(code, stderr).toBe(150);
   expect(stdout.match(/\[\w+:\w+\]/g)).toEqual(["[spec:slow]", "[unused:spare]"]);
 });
 

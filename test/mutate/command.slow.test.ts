@@ -62,11 +62,7 @@ test("the changes that no property notices come first, with their lines; then th
         16 - if (s.get(held) < 1 && s.get(held) !== 7) return;
              11 steps instead of 9
 
-        17 - return s.set(held, 0);
-           + return s;
-             as many states and steps as in the original spec, but some of them are different; 1 more change like this one
-
-    14 changes tried: 6 noticed, 7 not noticed, 1 with no effect. Skipped 1 change
+    14 changes tried: 8 noticed, 5 not noticed, 1 with no effect. Skipped 1 change
     in code that is never executed with these parameters.
     "
   `);
@@ -105,10 +101,12 @@ describe("as JSON", () => {
   });
 
   test("an unreached goal notices a change, and so does an action that is never enabled", () => {
-    expect(changed("lock.ts", "if (s.get(held) >= 0) return;")?.noticedBy).toBe("Taken");
-    expect(changed("lock.ts", "if (s.get(held) <= 1 && s.get(held) !== 7) return;")?.noticedBy).toBe(
-      "Give is never enabled",
+    const { changes }: MutationReport = JSON.parse(
+      mutate("lock.ts", "--no-deadlock", "--format", "json").stdout,
     );
+    const noticedBy = (line: string) => changes.find(({ after }) => after.join() === line)?.noticedBy;
+    expect(noticedBy("if (s.get(held) >= 0) return;")).toBe("Taken");
+    expect(noticedBy("if (s.get(held) <= 1 && s.get(held) !== 7) return;")).toBe("Give is never enabled");
   });
 
   test("a condition that never decides anything changes no count", () => {

@@ -243,7 +243,7 @@ test("the installed command checks a spec that imports dscheck, immutable and a 
   expect(stderr).toBe("");
   expect(status).toBe(0);
   expect(JSON.parse(stdout)).toMatchObject({ verdict: "holds", states: { distinct: 20, depth: 9 } });
-  expect(JSON.parse(stdout).types).toEqual({ mode: "note", mistakes: [], unresolved: [], notChecked: null });
+  expect(JSON.parse(stdout).types).toEqual({ mode: "error", mistakes: [], unresolved: [], notChecked: null });
 });
 
 test("check() gives the same result in a program", () => {

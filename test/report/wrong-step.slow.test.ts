@@ -35,7 +35,7 @@ export default defineSpec({ name: "standby", parameters: {}, model(m) {
 `;
 
 test("a step that only enabled the last write is marked and named", () => {
-  const { marked, story } = explained([scratch.write("standby.ts", STANDBY)]);
+  const { marked, story } = explained([scratch.write("standby.ts", STANDBY), "--no-deadlock"]);
   expect(marked).toEqual(["Write", "Wipe", "Admit(c1)", "Promote"]);
   expect(story).toMatch(/^Step 4, Wipe, set copied to 0\./);
   expect(story).toContain("Step 6 was enabled only because step 5, Admit(c1), set eligible to true.");

@@ -26,6 +26,11 @@ export default defineSpec({ name: "flawed", model(m) {
 } });`,
 );
 
+const FLAWED_PASS = scratch.write(
+  "idle.ts",
+  readFileSync(FLAWED, "utf8").replace(/.*m\.(eventually|action\("Check").*\n/g, ""),
+);
+
 const ajv = new Ajv({ allowUnionTypes: true });
 const closedSchemas = new Map<SchemaName, SchemaObject>();
 
@@ -47,7 +52,7 @@ function reportOf(words: readonly string[]): object {
 
 test.each<[subject: string, words: string[], fields: string[]]>([
   ["a pass", [LOCK, "--set", "fencing=true", "--types", "note"], ["types", "reached.0"]],
-  ["a violation", [LOCK, "--faults", "loss=1"], ["violations.0.causes", "faults.0"]],
+  ["a violation", [LOCK, "--faults", "loss=1", "--no-deadlock"], ["violations.0.causes", "faults.0"]],
   ["a stop", [LOCK, "--max-depth", "2", "--skip-idle"], ["stopped.by", "skipIdle"]],
   ["--reduce", [LOCK, "--reduce"], ["reduce.sets"]],
   [
@@ -55,7 +60,8 @@ test.each<[subject: string, words: string[], fields: string[]]>([
     [LOCK, "--set", "fencing=true", "--simulate", "--vary", "--max-states", "2000"],
     ["simulation"],
   ],
-  ["a flawed spec", [FLAWED, "--continue"], ["violations.1", "notes.0", "warnings.0"]],
+  ["a flawed spec", [FLAWED, "--continue"], ["violations.1", "notes.0"]],
+  ["a pass in doubt", [FLAWED_PASS], ["notes.0", "warnings.0"]],
   [
     "a library",
     [

@@ -337,7 +337,8 @@ describe("a trace has the fewest faults among the shortest", () => {
       });
       m.invariant("Unfinished", (s) => s.get(done) < steps);
     });
-  const traceOf = (steps: number) => explore(faulty(steps), { audit: false }).violations[0]!.trace;
+  const traceOf = (steps: number) =>
+    explore(faulty(steps), { audit: false, deadlock: false }).violations[0]!.trace;
 
   test("up to 254 faults", () => {
     expect(traceOf(254).filter(({ fault }) => fault)).toHaveLength(253);

@@ -47,7 +47,7 @@ test.each([
 );
 
 test("the stall of a guarantee fails --only guarantees, as it fails --property", async () => {
-  expect(await simulated({ only: "guarantees" })).toMatchObject({
+  expect(await simulated({ only: "guarantees", deadlock: false })).toMatchObject({
     exitCode: 17,
     violations: [{ property: "Elected" }],
   });

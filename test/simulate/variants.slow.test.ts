@@ -50,5 +50,8 @@ export default defineSpec({
 });`;
 
 test("the variants with fewer faults test no progress", () => {
-  expect(simulated(RETRYING, "--require-progress")).toMatchObject({ violations: [], error: null });
+  expect(simulated(RETRYING, "--require-progress", "--no-deadlock")).toMatchObject({
+    violations: [],
+    error: null,
+  });
 });

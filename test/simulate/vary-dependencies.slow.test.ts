@@ -71,12 +71,14 @@ function request(assumption: string): string {
     assumptions: [{ holds: (p) => ${assumption}, meaning: "a loss needs a retry" }],
     model(m, p) {
       const phase = m.cell("phase", "sent");
-      const [loss, retry] = [m.faultBudget("loss", p.loss), m.faultBudget("retry", p.retry)];
+      const loss = m.faultBudget("loss", p.loss);
+      m.faultBudget("retry", p.retry);
       const isSent = (s) => s.get(phase) === "sent";
       m.action("Serve", (s) => isSent(s) && s.set(phase, "served"));
       if (p.loss > 0) m.action("Lose", (s) => isSent(s) && s.spend(loss).set(phase, "lost"), { fault: "loss" });
       if (p.retry > 0)
-        m.action("Retry", (s) => s.get(phase) !== "served" && s.spend(retry).set(phase, "sent"), { fault: true });
+        m.action("Retry", (s) => s.get(phase) === "lost" && s.set(phase, "sent"));
+      m.invariant("Known", (s) => s.get(phase) !== "");
       m.final("Served", (s) => s.get(phase) === "served");
     },
   });`;

@@ -24,7 +24,11 @@ function simulated(size: string, ids: string, ...words: string[]) {
       },
     });`,
   );
-  return dscheck([...words, file, ..."--simulate --max-states 200 --workers 1 --types off".split(" ")]);
+  return dscheck([
+    ...words,
+    file,
+    ..."--simulate --max-states 200 --workers 1 --no-deadlock --types off".split(" "),
+  ]);
 }
 
 const SERVERS = '(m.scalarset("writer", p.writers), m.scalarset("node", p.servers))';

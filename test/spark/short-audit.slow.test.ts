@@ -41,7 +41,7 @@ test.skipIf(NO_SPARK)("an asymmetric spec is refused before Spark stores a state
 });
 
 test.skipIf(NO_SPARK)("a pass says that the whole model was audited, and names no --no-audit", async () => {
-  const { code, text } = await onSpark(spec(""));
+  const { code, text } = await onSpark(spec(""), "--allow-note", "unwritten:done");
   expect(text).toMatch(/HOLDS: .* has audited purity and symmetry in the whole model \(2 states\)/);
   expect(text).not.toContain("--no-audit");
   expect(code).toBe(EXIT.ok);

@@ -1,4 +1,5 @@
 /** A SYMMETRY that the spec does not have. */
+
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
 import { type CheckOptions, type CheckReport, checked } from "../support/check.ts";
@@ -24,6 +25,10 @@ function check(definitions: string, options: CheckOptions = {}): Promise<CheckRe
   return checked("M.tla", options);
 }
 
+function remarkIn({ summary }: CheckReport): string | undefined {
+  return summary!.flatMap(({ text }) => text).find((text) => text.includes("SYMMETRY"));
+}
+
 const TAKING = raw`Init == x = S
 Pick(T) == CHOOSE s \in T : TRUE
 Next == x # {} /\ x' = x \ {Pick(x)}
@@ -41,12 +46,11 @@ Safe == x \in S`,
     7,
     3,
   ],
-])("the warning names the %s, and the search keeps all states", async (construct, text, line, distinct) => {
+])("the report names the %s, and the search keeps all states", async (construct, text, line, distinct) => {
   const report = await check(text);
   expect(report).toMatchObject({ exitCode: 0, symmetry: [], states: { distinct } });
-  expect(report.warnings).toMatchObject([{ name: "SYMMETRY", location: { file: "M.tla", line } }]);
-  expect(report.warnings[0].message).toContain(`because of ${construct} at M.tla:${line}.`);
-  expect(report.warnings[0].message).not.toContain("--trust-symmetry");
+  expect(remarkIn(report)).toContain(`because of ${construct} at M.tla:${line}.`);
+  expect(remarkIn(report)).not.toContain("--trust-symmetry");
 });
 
 test.each(["a", raw`CHOOSE s \in S : s # a`])("a violation only at %s is found", async (member) => {
@@ -54,7 +58,7 @@ test.each(["a", raw`CHOOSE s \in S : s # a`])("a violation only at %s is found",
 Next == x = {} /\ \E s \in S : x' = {s}
 Safe == x # {${member}}`);
   expect(report).toMatchObject({ exitCode: 12, symmetry: [] });
-  expect(report.warnings[0].name).toBe("SYMMETRY");
+  expect(remarkIn(report)).toContain("SYMMETRY");
 });
 
 test("--trust-symmetry applies it, and the report names the assumption", async () => {
@@ -66,20 +70,21 @@ test("--trust-symmetry applies it, and the report names the assumption", async (
   });
 });
 
-test("a resumed search continues without symmetry, and repeats the warning", { tags: "costly" }, async () => {
+test("a resumed search continues without symmetry, and says so again", { tags: "costly" }, async () => {
   const stopped = await check(TAKING, { checkpoint: "kept", maxStates: 2 });
-  expect(stopped).toMatchObject({ verdict: "stopped", warnings: [{ name: "SYMMETRY" }] });
+  expect([stopped.verdict, remarkIn(stopped)]).toEqual(["stopped", expect.stringContaining("SYMMETRY")]);
   const { code, stdout, stderr } = dscheck(
     ["resume", "kept", "--max-states", "99", "--format", "json"],
     scratch.directory,
   );
   expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
-  expect(JSON.parse(stdout)).toMatchObject({ states: { distinct: 4 }, warnings: stopped.warnings });
+  expect(JSON.parse(stdout)).toMatchObject({ states: { distinct: 4 } });
+  expect(remarkIn(JSON.parse(stdout))).toBe(remarkIn(stopped));
 });
 
 test("--trust-symmetry is advised if there are too many permutations for the test", async () => {
-  const { warnings } = await check(TAKING, { set: { S: "{a, b, c, d, e, f, g, h}" } });
-  expect(warnings[0].message).toMatch(/too many permutations.*if the spec is symmetric, --trust-symmetry/);
+  const report = await check(TAKING, { set: { S: "{a, b, c, d, e, f, g, h}" } });
+  expect(remarkIn(report)).toMatch(/too many permutations.*if the spec is symmetric, --trust-symmetry/);
 });
 
 test("a verdict does not assume a trusted symmetry that a trace has refuted", async () => {

@@ -64,7 +64,7 @@ test("a harmless shortcut stays on, and the verdict names it beside other assump
 
 test("a failure that only the small model has is no verdict", async () => {
   const spec = counters('m.invariant("NotThree", (s) => p.nodes > 3 || !has(s, 3));');
-  const { exitCode, shortcuts } = await checked(spec, { nodes: 4, reduce: true, strict: true });
+  const { exitCode, shortcuts } = await checked(spec, { nodes: 4, reduce: true, only: "safety" });
   expect(exitCode).toBe(0);
   expect(dscheck(shortcuts!.switchedOff[0].command.split(" ").slice(2)).code).toBe(12);
 });

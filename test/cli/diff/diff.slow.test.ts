@@ -130,7 +130,7 @@ export default defineSpec({
   test.each<[string, string, string, string]>([
     ["an invariant", "few(s.get(opened)), {", "few(0), {", "invariant Few"],
     ["a premise", "s.get(opened) > 0 }", "s.get(opened) > 1 }", "invariant Few"],
-    ["a step property", ">= a.get(opened)", ">= 0", "step Up"],
+    ["a step property", ">= a.get(opened)", ">= a.get(opened) - 1", "step Up"],
     ["a constraint", "< 9", "< 8", "constraint Small"],
     ["a final test", "s.get(opened) === p.most", "s.get(opened) > 0", "final End"],
     ["fairness", '"weak"', '"strong"', "fairness Open"],
@@ -174,8 +174,8 @@ describe("different versions", () => {
     door({
       open: "[s.set(state, 'open'), s.set(state, 'broken')]",
       body: `m.action("Mend", {}, (s) => (s.get(state) === "broken" ? s.set(state, "closed") : undefined));
-    m.action("Paint", {}, (s) => (s.get(state) === "green" ? s.set(state, "closed") : undefined));
-    m.invariant("Green", () => true, { premise: (s) => s.get(state) === "green" });`,
+    m.action("Paint", {}, (s) => (s.get(state) === "blue" ? s.set(state, "closed") : undefined));
+    m.invariant("Green", () => true, { premise: (s) => s.get(state) === "blue" });`,
     }),
   );
 

@@ -246,7 +246,9 @@ export default defineSpec({ name: "reads", model(m) {
   m.stepProperty("NotSecond", (_, __, { Read }) => Read?.i.number !== 2, { sees: { Read: ["i"] } });
 } });`,
   );
-  expect(dscheck(["reads.ts", "--report", "itf=reads.itf.json"], scratch.directory).code).toBe(13);
+  expect(
+    dscheck(["reads.ts", "--no-deadlock", "--report", "itf=reads.itf.json"], scratch.directory).code,
+  ).toBe(13);
   const { code, stdout } = dscheck(["replay", "reads.itf.json", "--format", "json"], scratch.directory);
   expect([code, JSON.parse(stdout).trace.at(-1).action]).toEqual([0, "Read(n2)"]);
 });

@@ -13,11 +13,11 @@ cpSync(join(ROOT, "test/cli/tlc/models"), scratch.directory, { recursive: true }
 const tlc = (line: string, environment = {}) =>
   dscheck(["tlc", ...line.split(" ")], scratch.directory, environment);
 
-test("ToJson of an empty sequence holds with a note, although a file has {} elsewhere", () => {
+test("ToJson of an empty sequence holds with a warning, although a file has {} elsewhere", () => {
   const { code, stdout } = tlc("Keys --expect holds-without-warnings");
   expect(code).toBe(0);
   expect(stdout).toContain("5 states generated, 4 distinct states found");
-  expect(stdout).toMatch(/^Note +Keys\.tla:8:.*\[json-text:empty\]/ms);
+  expect(stdout).toMatch(/^Warning +Keys\.tla:8:.*\[json-text:empty\]/ms);
 });
 
 test("ToJson of a file's {} in a variable gets the note, and fails under --strict", () => {

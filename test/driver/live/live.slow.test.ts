@@ -148,7 +148,15 @@ test("--continue keeps its violations if the driver ends later", { tags: "costly
 });
 
 test("a search without digests has a state for each history", () => {
-  const { stdout } = dscheck([...CHECK, "--set", "ticks=1", "--set", "pokes=1"]);
+  const { stdout } = dscheck([
+    ...CHECK,
+    "--set",
+    "ticks=1",
+    "--set",
+    "pokes=1",
+    "--allow-note",
+    "never-enabled:Deliver",
+  ]);
   // No input; one of four; both at different nodes (two ways), or at one node in either order (four ways).
   expect(stdout).toContain(" 11 distinct");
   expect(stdout.replace(/\s+/g, " ")).toMatch(/HOLDS WITHIN BOUNDS.*gives no digests/);

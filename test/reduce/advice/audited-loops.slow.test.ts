@@ -19,7 +19,10 @@ function advice(isFull: string, use: string, max = 7) {
     const isFull = (s) => ${isFull};
     ${use}`;
   const lines = readFileSync(scratch.write("loop.js", specText({ model })), "utf8").split("\n");
-  const { code, stdout } = dscheck(["loop.js", "--reduce", "--workers", "1"], scratch.directory);
+  const { code, stdout } = dscheck(
+    ["loop.js", "--reduce", "--no-deadlock", "--no-strict", "--workers", "1"],
+    scratch.directory,
+  );
   expect(code).toBe(0);
   return {
     text: stdout.split(/^Next/m)[1]?.replaceAll(/\s+/g, " ") ?? "",

@@ -27,28 +27,26 @@ test("the report names what each fault was applied to, and what it leaves alone"
 
 test("an action that is never enabled is reported with the reason", () => {
   const { stdout, code } = dscheck([fixture("never-enabled"), "--faults", "crash=1"]);
-  expect(code).toBe(0);
+  expect(code).toBe(15);
   expect(words(stdout)).toContain("Action Try is never enabled: the budget that it spends is 0 (tries=0)");
   expect(words(stdout)).toContain(
     "Action Never is never enabled: its guard is false in every reachable state",
   );
 });
 
-test("a standard fault that is never enabled is explained without its guard", () => {
-  const { stdout, code } = dscheck([fixture("nothing-to-lose"), "--faults", "restart=1,disconnect=1"]);
-  const never = "is never enabled: this fault would change nothing in any reachable state";
+test("a standard fault that is never enabled is named, but is no doubt", () => {
+  const { stdout, code } = dscheck([
+    fixture("nothing-to-lose"),
+    "--faults",
+    "restart=1,disconnect=1",
+    "--no-properties",
+  ]);
   expect(code).toBe(0);
-  expect(words(stdout)).toContain(`Action Restart ${never}, because no node would lose data`);
-  expect(words(stdout)).toContain(`Action Disconnect ${never}, because no message would be lost`);
+  expect(words(stdout)).toContain("built-in steps that were never possible: Restart, Disconnect");
 });
 
-test("a build can fail on a possible deadlock", () => {
-  const spec = fixture("deadlock-after-fault");
-  expect(dscheck([spec]).code).toBe(0);
-  expect(dscheck([spec, "--expect", "holds"]).code).toBe(0);
-  const { code, stdout } = dscheck([spec, "--expect", "holds-without-warnings"]);
-  expect(code).toBe(1);
-  expect(stdout).toContain("holds-without-warnings: NOT MET");
+test("a possible restart hides no deadlock", () => {
+  expect(dscheck([fixture("deadlock-after-fault")]).code).toBe(11);
 });
 
 test.each(["raft-members", "raft-pre-vote", "dqlite"])("%s can have losses and duplicates", (spec) => {

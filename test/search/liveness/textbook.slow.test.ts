@@ -194,5 +194,5 @@ test("a fault need not happen, also if a budget allows none", () => {
     m.fair("weak", "TurnOn");
     m.eventually("On", (s) => s.get(isOn));
   });
-  expect(explore(model).violations.map(({ property }) => property)).toEqual(["On"]);
+  expect(explore(model, { deadlock: false }).violations.map(({ property }) => property)).toEqual(["On"]);
 });

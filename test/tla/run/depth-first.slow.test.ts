@@ -61,7 +61,7 @@ Logged == CSVWrite("%1$s", <<x>>, "hop.csv")
   expect(run("").stdout).toMatch(/repeated breadth-first.*43 states generated, 21 distinct/s);
   const { code, stdout } = run("INVARIANT Logged");
   expect(code).toBe(0);
-  expect(stdout).toMatch(/\[depth-first:repeated\].*43 states generated, 21 distinct/s);
+  expect(stdout).toMatch(/were repeated breadth-first.*43 states generated, 21 distinct/s);
   const lines = readFileSync(join(scratch.directory, "hop.csv"), "utf8").split("\n");
   expect(lines.filter((line) => line === "0")).toHaveLength(1);
 });
@@ -89,7 +89,7 @@ test.each(['TLCGet("diameter")', 'TLCGet("stats").diameter'])(
     const { code, stdout } = searchFork(`Short == ${diameter} < 9`, "CONSTRAINT Short INVARIANT Near");
     expect(code).toBe(12);
     expect(stdout).toContain("repeated breadth-first");
-    expect(stdout).toMatch(/^Search +one worker/m);
+    expect(stdout).toMatch(/^ +one worker/m);
   },
 );
 

@@ -3,7 +3,7 @@
   <testsuite name="raft (nodes=3, maxElections=2, maxTerm=20, requests=2, entriesMax=1, restart=1, powerLoss=0, stepDown=0, retry=0, loss=0, duplication=0, unreduced=nothing, lemmas=true, ghosts=true, calm=false, bug=vote-not-persisted)" tests="2" failures="1" errors="0" skipped="1" time="0.000" file="specs/raft.ts">
     <properties>
       <property name="dscheck" value="(of dscheck)"/>
-      <property name="command" value="npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --property ElectionSafety"/>
+      <property name="command" value="npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --one-model --property ElectionSafety"/>
       <property name="verdict" value="violated"/>
       <property name="exitCode" value="12"/>
       <property name="distinct" value="872"/>
@@ -96,7 +96,7 @@ Cause     Step 4, Restart(n1), is the first that differs from the spec with bug=
           server[n3].role to leader. ElectionSafety read wins.
 
 To run this again:
-npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --property ElectionSafety</failure>
+npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --one-model --property ElectionSafety</failure>
     </testcase>
     <testcase name="deadlock" classname="dscheck.raft (nodes=3, maxElections=2, maxTerm=20, requests=2, entriesMax=1, restart=1, powerLoss=0, stepDown=0, retry=0, loss=0, duplication=0, unreduced=nothing, lemmas=true, ghosts=true, calm=false, bug=vote-not-persisted)" time="0.000" file="specs/raft.ts">
       <skipped message="undecided: the search ended at the first violation; use --continue to check the remaining properties"/>
@@ -104,8 +104,8 @@ npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --propert
     <system-out>States    1,864 generated, 872 distinct, 488 queued; depth 7
 Time      (of this run)
 Next      To see the trace as a diagram:
-            npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --property ElectionSafety --report html=trace.html
-Command   npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --property ElectionSafety
+            npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --one-model --property ElectionSafety --report html=trace.html
+Command   npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --one-model --property ElectionSafety
 Debug     npx dscheck replay specs/raft.ts --inspect
 Cause     Step 4, Restart(n1), is the first that differs from the spec with bug=none. That version
           keeps server[n1].votedFor at n1; this one sets it to null. Step 3,
