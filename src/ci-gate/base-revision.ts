@@ -117,7 +117,13 @@ export async function readBase(
       revision,
       commit: found.slice(0, 10),
       checks: loaded.config.checks,
-      config: { ...renamed, gone, workingDirectory: loaded.directory, inBase: loaded.inBase },
+      config: {
+        ...renamed,
+        gone,
+        root: checkout.root,
+        workingDirectory: loaded.directory,
+        inBase: loaded.inBase,
+      },
       ...comparisons(renamed.checks, loaded),
       dispose,
     };

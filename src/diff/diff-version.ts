@@ -8,6 +8,7 @@ import { preparingLimits } from "../load/thread-limits.ts";
 import type { GivenNotePolicy, RawOptions } from "../options/options.ts";
 import { judgementOf } from "../report/conclusion.ts";
 import type { Note } from "../report/notes.ts";
+import type { RunInfo } from "../report/run-info.ts";
 import { EXIT, InternalError, UserError } from "../system/errors.ts";
 import { exitCodeOf } from "../system/exit-code.ts";
 import { interrupted } from "../system/interrupt.ts";
@@ -29,6 +30,8 @@ export interface VersionSource {
 
 export interface CheckedVersion extends Pick<FinishedRun, "run" | "result"> {
   readonly code: SpecCode;
+  /** The values that were asked for. `run` may describe another size. */
+  readonly values: RunInfo["parameters"];
 }
 
 type Thread = SpecThread<typeof import("./diff-worker.ts")>;
@@ -67,7 +70,7 @@ export function versionThread(
     if (internalError !== null) throw new InternalError(internalError);
     if (result.failure !== null) throw new UserError(exitCodeOf(judgementOf(result)), result.failure.message);
     if (interrupted.aborted) throw new UserError(EXIT.interrupted, result.stopped?.message ?? "interrupted");
-    return { run, result, code };
+    return { run, result, code, values: set };
   }
 
   /** Awaits an answer, rewrites its temporary paths, and prefixes any UserError with the version's label. */

@@ -68,8 +68,12 @@ export interface CheckedOptions {
   readonly known?: readonly string[];
   /** Set if any number of rounds selects `--reduce` (implied-reduce.ts). Otherwise such a model is refused. */
   readonly maySelectReduce?: true;
-  /** Absent if the check has only its own search. With "one", further rows cover the classes that its method omits. */
-  readonly sizes?: "one" | "several";
+  /**
+   * Absent if the check has only its own search. With "one", further rows cover the classes that its method omits.
+   * The check of a repair has two parts of "several": "main" gets the best answer for the given size, and "higher-bounds"
+   * raises only bounds after a pass.
+   */
+  readonly sizes?: "one" | "several" | "main" | "higher-bounds";
   /** Set if the result must say which branches of a TypeScript spec have run. */
   readonly recordsBranches?: true;
   /** Texts that replace files of a TypeScript spec, by path. The gate checks a mutant in this way. */

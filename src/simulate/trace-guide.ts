@@ -18,7 +18,8 @@ const ENGINE_BYTES_MAX = 2 ** 28;
 /** Returns null if the steps lead to no failure. `hadIgnored`: whether the trace has kept the ignored messages. */
 export function guideAlong(model: Model, failure: Violation, hadIgnored: boolean): GuideKey | null {
   const { kind, property } = failure;
-  const keepsIgnored = hadIgnored || kind === "temporal";
+  const isOfLiveness = kind === "temporal" || kind === "no-progress";
+  const keepsIgnored = hadIgnored || isOfLiveness;
   keepMessages(model, keepsIgnored);
   const system = new ModelSystem(model, reserve(ENGINE_BYTES_MAX, 1, memoryNeeds(model)), {
     properties: isOfProperty(failure, property) ? [property] : [],
@@ -26,7 +27,7 @@ export function guideAlong(model: Model, failure: Violation, hadIgnored: boolean
     known: [],
   });
   const keyOf = (path: Path<Ids>): GuideKey => ({ guide: guideOf(system, path), keepsIgnored });
-  if (kind === "temporal") {
+  if (isOfLiveness) {
     const [path] = pathsAlong(system, failure);
     return path === undefined ? null : { ...keyOf(path), testsProgress: true };
   }

@@ -27,7 +27,7 @@ export async function diffCommand(
   preferred: ParameterValues,
 ): Promise<DiffCommand | null> {
   const { run, options } = trials.check;
-  const failure = violations.find(({ kind }) => kind !== "no-progress");
+  const [failure] = violations;
   if (failure === undefined || !suitsDiff(run, options)) return null;
   const keepsIgnored = simulation === undefined ? ignoreOff.length > 0 : simulation.keepsIgnored === true;
   const request = { failure, keepsIgnored, preferred, holding: options.holding ?? [] };
@@ -49,10 +49,9 @@ export async function diffCommand(
   return { command: shellCommand(["diff", ...words]), needsCopy: repair === undefined };
 }
 
-/** `diff` needs a set of ids as its size, and takes neither TLA+ nor a refinement. */
+/** `diff` takes neither TLA+ nor a refinement. */
 function suitsDiff({ declared, files }: RunInfo, { command }: CheckedOptions): boolean {
-  const isPlain = declared.notation === undefined && files === undefined && command === undefined;
-  return isPlain && declared.idSets.length > 0;
+  return declared.notation === undefined && files === undefined && command === undefined;
 }
 
 /** A spec may have several switches. The comparison has named the one whose version takes another step. */

@@ -54,7 +54,9 @@ export async function searchLarger(runner: RowRunner, main: SearchedRow): Promis
   if (profile === null) return [{ ...skippedRow(main, NO_PROFILE), role: "larger" }];
   const { resizings } = profile;
   const named = runner.asked.parameters.map(({ name }) => name);
-  const free = resizings.filter(({ name, step }) => step !== null && !named.includes(name));
+  const mayRise = ({ name, role }: Resizing): boolean =>
+    runner.asked.sizes === "higher-bounds" ? role === "bound" : !named.includes(name);
+  const free = resizings.filter((one) => one.step !== null && mayRise(one));
   const climb = new Climb(
     runner,
     main,

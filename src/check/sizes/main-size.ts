@@ -40,14 +40,14 @@ export async function searchMainSize(
 ): Promise<EndedRow[]> {
   cancelling.addEventListener("abort", main.cancel);
   const grows = await main.until((progress) => isLarge(progress, runner.asked.search.secondsMax));
-  if (!grows && !isOutOfMemory(await main.done)) return [await main.done];
+  if (!grows && !lacksRoom(await main.done)) return [await main.done];
   const size = { run: (await main.loaded)!, options: runner.asked };
   const [endBeside, endMain, wrapUp] = [new AbortController(), new AbortController(), new AbortController()];
   endMain.signal.addEventListener("abort", main.cancel);
   const beside = searchBeside(runner, size, AbortSignal.any([cancelling, endBeside.signal]), wrapUp.signal);
   void beside.then((rows) => rows.some(hasFinding) && endMain.abort());
   const own = await searchItself(runner, size, main, AbortSignal.any([cancelling, endMain.signal]));
-  (isOutOfMemory(own.at(-1)!) ? wrapUp : endBeside).abort();
+  (lacksRoom(own.at(-1)!) ? wrapUp : endBeside).abort();
   const others = await beside;
   const found = others.find(hasFinding);
   if (found === undefined || hasFinding(own.at(-1)!))
@@ -57,6 +57,11 @@ export async function searchMainSize(
 
 function isOutOfMemory(row: EndedRow): boolean {
   return stopOf(row) === "memory" || stopOf(row) === "capacity";
+}
+
+/** Only the check of a repair has several sizes and a limit on states. */
+function lacksRoom(row: EndedRow): boolean {
+  return isOutOfMemory(row) || stopOf(row) === "states";
 }
 
 /** `wrapUp` ends the bug finder after its present turn. */
@@ -88,14 +93,15 @@ async function searchItself(
 ): Promise<EndedRow[]> {
   const { memoryBytesMax } = runner.asked.search;
   const isOrdinary = !size.options.given.reduce && size.run.unlimitedRounds === undefined;
-  if (!isOrdinary || !hasSafety(size) || !(await runner.profileOf(size))?.fitsReduce)
-    return [await ordinary.done];
-  const isSlow = await ordinary.until(
-    (now) =>
-      now.seconds >= Math.min(REDUCE_AFTER_SECONDS, runner.secondsLeft) ||
-      !mayEnd(now, FORECAST.beginsReduce, memoryBytesMax),
+  const profile = isOrdinary && hasSafety(size) ? await runner.profileOf(size) : null;
+  if (!profile?.fitsReduce) return [await ordinary.done];
+  const isSlow = await ordinary.until((now) =>
+    profile.learnsIgnore
+      ? !mayEnd(now, FORECAST.givesWay, memoryBytesMax)
+      : now.seconds >= Math.min(REDUCE_AFTER_SECONDS, runner.secondsLeft) ||
+        !mayEnd(now, FORECAST.beginsReduce, memoryBytesMax),
   );
-  if (!isSlow && !isOutOfMemory(await ordinary.done)) return [await ordinary.done];
+  if (!isSlow && !lacksRoom(await ordinary.done)) return [await ordinary.done];
   return race(runner, size, ordinary, cancelling);
 }
 

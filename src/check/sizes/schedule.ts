@@ -22,23 +22,25 @@ import type { RunningRow } from "./running-row.ts";
 
 /** Returns the row that gives the verdict. Its `run.sizes` lists all rows. */
 export async function searchSizes(runner: RowRunner, main: RunningRow, run: RunInfo): Promise<SearchedRow> {
-  const isSeveral = runner.asked.sizes === "several" && run.implementation === undefined;
-  const isDeclared = isSeveral && usesChecks(runner.asked, run);
-  const rows = await (isDeclared ? searchDeclared(runner, run, main) : searchAlone(runner, main, isSeveral));
+  const sizes = run.implementation === undefined ? runner.asked.sizes : "one";
+  const isDeclared = sizes === "several" && usesChecks(runner.asked, run);
+  const hasOthers = sizes === "several" || sizes === "main";
+  const looksBeyond = (sizes === "several" && !isDeclared) || sizes === "higher-bounds";
+  const rows = await (isDeclared ? searchDeclared(runner, run, main) : searchAlone(runner, main, hasOthers));
   const passes = (): boolean => judgementOf(decidingRow(rows).result).isPass;
   if (isUndecided(runner, decidingRow(rows))) rows.push(...(await testProgress(runner, decidingRow(rows))));
   if (!passes() && rows.length === 1 && rows[0].role === "main") return decidingRow(rows);
   for (const row of rows) runner.announce(row);
   if (passes() && expectsPass(runner)) rows.push(...(await searchOmitted(runner, rows)));
-  if (passes() && isSeveral && !isDeclared && mainRow(rows)!.role === "main")
+  if (passes() && looksBeyond && mainRow(rows)!.role === "main")
     rows.push(...(await searchLarger(runner, mainRow(rows)!)));
   await runner.cancelAll();
   for (const row of rows) runner.announce(row);
   return reportedRow(runner, rows);
 }
 
-async function searchAlone(runner: RowRunner, main: RunningRow, isSeveral: boolean): Promise<EndedRow[]> {
-  return isSeveral ? searchMainSize(runner, main, new AbortController().signal) : [await main.done];
+async function searchAlone(runner: RowRunner, main: RunningRow, hasOthers: boolean): Promise<EndedRow[]> {
+  return hasOthers ? searchMainSize(runner, main, new AbortController().signal) : [await main.done];
 }
 
 /** A check that expects no verdict needs no further evidence. Walks test no progress on a library. */

@@ -43,10 +43,17 @@ function changeText({ change, kind, name, within, detail, evidence }: Change): s
 /** Returns the edit of a lost mistake and its commands. These lines must not be wrapped. */
 function mistakeLines({ mistake }: Change): string[] {
   if (mistake === undefined) return [];
-  const { file, line, before, after, commands } = mistake;
+  const { file, line, before, after, commands, baseCommands } = mistake;
   const edit = [...before.map((text) => `- ${text}`), ...after.map((text) => `+ ${text}`)];
   const indented = (lines: readonly string[]): string[] => lines.map((text) => `  ${inLine(text)}`);
-  return [inLine(`${file}:${line}`), ...indented(edit), "To see that it passes:", ...indented(commands)];
+  return [
+    inLine(`${file}:${line}`),
+    ...indented(edit),
+    "To see that it passes now:",
+    ...indented(commands),
+    "To see that it fails in the base:",
+    ...indented(baseCommands),
+  ];
 }
 
 /** Joins the changes that differ only in their names. */

@@ -4,8 +4,10 @@
  */
 import { isAbsolute } from "node:path";
 import type { Change, Difference } from "../../diff/outline/change.ts";
+import { formerNames, withFormerNames } from "../../diff/outline/renaming.ts";
 import {
   declarationChanges,
+  expectationChanges,
   isEditedProperty,
   renamingIn,
   selectionChanges,
@@ -13,6 +15,7 @@ import {
   switchedChecks,
 } from "../../diff/outline/spec-changes.ts";
 import { SpecThread } from "../../load/spec-thread.ts";
+import type { FormerNames } from "../../mutate/evidence/former-names.ts";
 import { isTla } from "../../options/tla-files.ts";
 import type { Place } from "../../step/trace.ts";
 import { errorData } from "../../system/error-data.ts";
@@ -44,6 +47,7 @@ export interface EditedSpec {
   readonly selected: readonly string[];
   /** The new name of each renamed property. */
   readonly renamed: ReadonlyMap<string, string>;
+  readonly former: FormerNames;
 }
 
 export interface DeclaredChanges {
@@ -151,7 +155,7 @@ async function modelChanges(pairs: readonly CheckPair[], base: BaseConfig): Prom
     within: [top.file],
     location: location ?? top,
   });
-  let outlines: ReadonlyMap<CiCheck, CheckOutline>;
+  let outlines: Map<CiCheck, CheckOutline>;
   try {
     outlines = new Map([...(await outlinesOf(after)), ...(await base.inBase(() => outlinesOf(before)))]);
   } catch (error) {
@@ -159,7 +163,10 @@ async function modelChanges(pairs: readonly CheckPair[], base: BaseConfig): Prom
     const unknown = inSpec({ kind: "spec", name: top.file, change: "changed", detail, isWeaker: true });
     return { changes: [{ ...unknown, within: [] }], editedSpecs: [] };
   }
-  const [olds, news] = [before, after].map((checks) => checks.map((one) => outlines.get(one)!));
+  const outlinesFor = (checks: readonly CiCheck[]): CheckOutline[] => checks.map((one) => outlines.get(one)!);
+  const former = formerNames(outlinesFor(before), outlinesFor(after));
+  for (const check of after) outlines.set(check, withFormerNames(outlines.get(check)!, former));
+  const [olds, news] = [before, after].map(outlinesFor);
   const declared = declarationChanges(
     olds.flatMap((one) => one.declarations),
     news.flatMap((one) => one.declarations),
@@ -173,7 +180,11 @@ async function modelChanges(pairs: readonly CheckPair[], base: BaseConfig): Prom
   const others = [
     ...(await dataChanges(before[0], after[0], base)).map((one) => inSpec(one)),
     ...kept.flatMap(({ check, from, to }) =>
-      inCheck(check, [...selectionChanges(from, to, declared), ...settingChanges(from, to)]),
+      inCheck(check, [
+        ...selectionChanges(from, to, declared),
+        ...settingChanges(from, to),
+        ...expectationChanges(from, to),
+      ]),
     ),
   ];
   // A higher value of a parameter may also weaken a property, as a tolerance does.
@@ -197,6 +208,7 @@ async function modelChanges(pairs: readonly CheckPair[], base: BaseConfig): Prom
           .map(({ name }) => name),
         selected: [...new Set(olds.flatMap((one) => one.selected))],
         renamed: renamingIn(declared),
+        former,
       },
     ],
   };

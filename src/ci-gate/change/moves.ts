@@ -17,6 +17,8 @@ export interface RenamedConfig extends LoadedConfig {
 export interface BaseConfig extends RenamedConfig {
   /** The other configurations of the base that no longer exist. */
   readonly gone: readonly string[];
+  /** The folder that stands for the root of the repository. */
+  readonly root: string;
   /** The counterpart of the working directory. */
   readonly workingDirectory: string;
   readonly inBase: InBase;

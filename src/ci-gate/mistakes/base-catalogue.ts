@@ -39,5 +39,5 @@ async function catalogueKey(checks: readonly CiCheck[], directory: string): Prom
     if (key === null || key.readsData) return null;
     hashes.push(key.hash);
   }
-  return hashOf(JSON.stringify(["mistakes", hashes]));
+  return hashOf(JSON.stringify(["catalogue", hashes]));
 }

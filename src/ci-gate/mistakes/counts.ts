@@ -1,5 +1,5 @@
 /** How much of an edited spec the mutants have covered. This is the field `mutants` of the JSON report. */
-import type { Catalogue } from "../../mutate/evidence/catalogue.ts";
+import type { Catalogue, Mistake } from "../../mutate/evidence/catalogue.ts";
 import type { PairedMistake } from "../../mutate/evidence/comparison.ts";
 import { mutantTextOf } from "../../mutate/evidence/mutant-text.ts";
 import type { PlacedMutant } from "../../mutate/read-mutants.ts";
@@ -53,7 +53,7 @@ export function countsOf(
   };
 }
 
-export function violatedBy(mistakes: readonly PairedMistake[]): string[] {
+export function violatedBy(mistakes: readonly Mistake[]): string[] {
   const failures = mistakes.flatMap(({ witnesses }) => witnesses.filter(({ kind }) => kind === "property"));
   return [...new Set(failures.map(({ name }) => name))];
 }

@@ -15,11 +15,14 @@ import { type FinishedChecks, whyEnded } from "../change/finished-checks.ts";
 import type { EditedSpec } from "../change/gate-changes.ts";
 import { baseCatalogue } from "./base-catalogue.ts";
 import { countsOf, type MutantCounts, type TriedCounts, violatedBy } from "./counts.ts";
-import { changeOfEmptied, changeOfLost, missedBy } from "./lost-mistake.ts";
+import { changeOfEmptied, changeOfLost, lostMistake } from "./lost-mistake.ts";
+import { untestedProperties } from "./rewritten-rules.ts";
 import { checksOf, isProbed, type Trial, withTrial } from "./trial.ts";
-import { firstLost } from "./whole-checks.ts";
+import { firstLost, lostBy } from "./whole-checks.ts";
 
 const NO_MODEL = "none of its checks suits mutants";
+
+const BY_TEXT = "Its text decides.";
 
 export interface JudgedEdit<Counts = MutantCounts> {
   /** The edited and the emptied properties, and the lost mistakes. */
@@ -31,7 +34,7 @@ export async function judgeByMutants(edited: EditedSpec, run: FinishedChecks): P
   const spec = displayPath(edited.pairs.find(({ now }) => now !== null)!.now!.path);
   const judged = whyNotTried(edited, run) ?? (await tried(edited, run));
   if (typeof judged !== "string") return { ...judged, counts: { spec, ...judged.counts } };
-  const byText = edited.properties.map((one) => ({ ...one, evidence: "Its text decides." }));
+  const byText = edited.properties.map((one) => ({ ...one, evidence: BY_TEXT }));
   const unfinished = judged === whyEnded(run) ? [notCompared(spec, judged)] : [];
   return { changes: [...byText, ...unfinished], counts: { spec, notTried: judged } };
 }
@@ -76,6 +79,8 @@ async function judge(trial: Trial): Promise<JudgedEdit<TriedCounts>> {
   // One lost mistake suffices, and usually explains the others.
   if (changes.every(({ mistake }) => mistake === undefined))
     changes.push(...(await losses(trial, mistakes, escapes)));
+  if (changes.every(({ mistake }) => mistake === undefined))
+    changes.push(...(await untestedProperties(trial, catalogue, mistakes)));
   const outcomes = {
     caught: escapes.caught.length,
     lost: changes.filter(({ kind }) => kind === MISTAKE).length,
@@ -94,13 +99,11 @@ async function losses(trial: Trial, mistakes: readonly PairedMistake[], escapes:
 }
 
 async function withJudgement(trial: Trial, change: Change, judgement: PropertyJudgement): Promise<Change> {
-  const missed = judgement.outcome === "lost" && (await missedBy(trial, change.name, judgement.mistake));
-  return {
-    ...change,
-    isWeaker: judgement.outcome !== "kept",
-    evidence: judgementInWords(judgement),
-    ...missed,
-  };
+  const judged = { ...change, isWeaker: judgement.outcome !== "kept", evidence: judgementInWords(judgement) };
+  if (!("mistake" in judgement)) return judged;
+  const lost = judgement.outcome === "lost" ? await lostBy(trial, change.name, judgement.mistake) : null;
+  if (lost !== null) return { ...judged, mistake: lostMistake(trial, lost) };
+  return judgement.outcome === "lost" ? { ...judged, evidence: BY_TEXT } : judged;
 }
 
 /** Looks at the unedited properties, which an edit of the actions may have emptied. */
@@ -112,7 +115,8 @@ async function emptiedProperties(trial: Trial, mistakes: readonly PairedMistake[
     const isChecked = (await comparison.now.models(failure)).length > 0;
     if (!isChecked || edited.properties.some((one) => one.name === name)) continue;
     const mistake = await mistakeOfEmptied(comparison, mistakes, name);
-    if (mistake !== null) changes.push(await changeOfEmptied(trial, failure.name, mistake));
+    const lost = mistake && (await lostBy(trial, name, mistake));
+    if (lost !== null) changes.push(changeOfEmptied(trial, failure.name, lost));
   }
   return changes;
 }

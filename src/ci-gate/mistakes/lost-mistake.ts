@@ -1,41 +1,43 @@
-/** Describes a lost mistake, and writes the patch that its commands apply. */
+/** Describes a lost mistake, and writes the patches that its commands apply. */
 import { basename, join, relative, resolve } from "node:path";
 import { type Change, type LostMistake, MISTAKE } from "../../diff/outline/change.ts";
 import { Store } from "../../files/store.ts";
 import { attempt } from "../../io/files.ts";
 import { pathInRepository, repositoryRoot } from "../../io/git.ts";
 import { hashOf } from "../../load/content-hash.ts";
-import type { PairedMistake } from "../../mutate/evidence/comparison.ts";
 import { mutantTextOf, patchOf } from "../../mutate/evidence/mutant-text.ts";
 import type { Failure } from "../../mutate/evidence/witness.ts";
+import type { PlacedMutant } from "../../mutate/read-mutants.ts";
+import { mapFiles } from "../../options/tla-files.ts";
 import { listed } from "../../report/layout.ts";
-import { displayPath, isSamePath, pathInside, realPath } from "../../system/paths.ts";
+import { displayPath, pathInside, realPath, slashed } from "../../system/paths.ts";
 import { shellCommand, shellWord } from "../../system/shell.ts";
-import { CONFIG_FILES } from "../load-config.ts";
-import { wordsOf } from "../recorded-check.ts";
+import { type CiCheck, wordsOf } from "../recorded-check.ts";
 import type { Trial } from "./trial.ts";
 import type { Lost } from "./whole-checks.ts";
 
-export function changeOfLost(trial: Trial, { mistake, check }: Lost): Change {
-  const { base, config } = trial.run;
-  const isDefault = CONFIG_FILES.some((name) => isSamePath(config.file, resolve(name)));
-  const lost = lostMistake(trial, mistake, isDefault ? ["ci"] : ["ci", "--config", displayPath(config.file)]);
-  const failures = listed(mistake.witnesses.map(failureInWords));
+/** The folder for the base's files. It lies within the project, so that its spec finds the installed packages. */
+const BASE_FOLDER = "dscheck-base";
+
+export function changeOfLost(trial: Trial, lost: Lost): Change {
+  const mistake = lostMistake(trial, lost);
+  const failures = listed(lost.mistake.witnesses.map(failureInWords));
   const hasCounts = trial.probed.now.some(({ counts = {} }) => Object.keys(counts).length > 0);
   const counted = hasCounts ? " Now it may only change the expected counts." : "";
   return {
     kind: MISTAKE,
-    name: `${lost.file}:${lost.line}`,
+    name: `${mistake.file}:${mistake.line}`,
     change: "changed",
     detail: "no longer caught",
     ...placeOf(trial, mistake),
     isWeaker: true,
-    evidence: `No check catches this mistake any more. In ${base.revision}, it fails the check ${check.name}, and has ${failures}.${counted}`,
-    mistake: lost,
+    evidence: `No check catches this mistake any more. In ${trial.run.base.revision}, it fails the check ${lost.old.name}, and has ${failures}.${counted}`,
+    mistake,
   };
 }
 
-export async function changeOfEmptied(trial: Trial, name: string, mistake: PairedMistake): Promise<Change> {
+export function changeOfEmptied(trial: Trial, name: string, lost: Lost): Change {
+  const mistake = lostMistake(trial, lost);
   return {
     kind: "property",
     name,
@@ -44,22 +46,8 @@ export async function changeOfEmptied(trial: Trial, name: string, mistake: Paire
     ...placeOf(trial, mistake),
     isWeaker: true,
     evidence: "Its code is the same, but it catches none of its mistakes any more.",
-    ...(await missedBy(trial, name, mistake)),
+    mistake,
   };
-}
-
-/** Returns a mistake with the command that checks only one property; nothing if no check has that property. */
-export async function missedBy(
-  trial: Trial,
-  name: string,
-  mistake: PairedMistake,
-): Promise<Pick<Change, "mistake">> {
-  const witness = mistake.witnesses.find((one) => one.name === name) ?? mistake.witnesses[0];
-  const [model] = await trial.comparison.modelsFor(witness, { kind: "property", name });
-  if (model === undefined) return {};
-  const { only, skipProperties, expect, types, strict, ...check } = trial.probed.now[model];
-  const words = wordsOf(displayPath(check.path), { ...check, properties: [name], deadlock: false });
-  return { mistake: lostMistake(trial, mistake, words) };
 }
 
 function failureInWords({ kind, name }: Failure): string {
@@ -67,33 +55,22 @@ function failureInWords({ kind, name }: Failure): string {
   return kind === "assertion" ? `a failed assertion in ${name}` : `a failure of ${name}`;
 }
 
-function placeOf(
-  { comparison, probed }: Trial,
-  { partner }: PairedMistake,
-): Pick<Change, "within" | "location"> {
-  const { file, line } = mutantTextOf(comparison.now.mutants[partner]);
+function placeOf({ probed }: Trial, { file, line }: LostMistake): Pick<Change, "within" | "location"> {
   return { within: [displayPath(probed.now[0].path)], location: { file, line, column: 1 } };
 }
 
-/**
- * `words` are the arguments of the command that misses the mistake. The next run does not delete the patch, because
- * the last command needs it after that run. Its name depends on its content, so an old patch is never taken for a new one.
- */
-function lostMistake(
-  { comparison, run }: Trial,
-  { partner }: PairedMistake,
-  words: readonly string[],
-): LostMistake {
-  const { directory, reportDirectory } = run.config;
-  const placed = comparison.now.mutants[partner];
-  const root = realPath(repositoryRoot(directory)!);
-  const patch = patchOf(placed, pathInRepository(placed.path, root));
-  const store = new Store(join(reportDirectory, "mistakes"), /^[0-9a-f]{8}\.patch$/);
-  const file = store.pathOf(`${hashOf(patch).slice(0, 8)}.patch`);
-  attempt(`cannot write reports to ${displayPath(reportDirectory)}`, () => {
-    store.prepare();
-    store.write(basename(file), patch);
-  });
+export function lostMistake(trial: Trial, lost: Lost): LostMistake {
+  return {
+    ...mutantTextOf(trial.comparison.now.mutants[lost.mistake.partner]),
+    commands: commandsNow(trial, lost),
+    baseCommands: commandsInBase(trial, lost),
+  };
+}
+
+function commandsNow(trial: Trial, { mistake, now }: Lost): string[] {
+  const placed = trial.comparison.now.mutants[mistake.partner];
+  const root = realPath(repositoryRoot(trial.run.config.directory)!);
+  const file = writePatch(trial, placed, root);
   // Git skips a file outside its working directory without a word.
   const [git, name] =
     pathInside(realPath(process.cwd()), realPath(placed.path)) === null
@@ -102,8 +79,42 @@ function lostMistake(
           shellWord(pathInRepository(file, root)),
         ]
       : ["git", shellWord(displayPath(file))];
-  return {
-    ...mutantTextOf(placed),
-    commands: [`${git} apply ${name}`, shellCommand(words), `${git} apply --reverse ${name}`],
-  };
+  return [`${git} apply ${name}`, commandOf(now, displayPath), `${git} apply --reverse ${name}`];
+}
+
+function commandsInBase(trial: Trial, { mistake, old }: Lost): string[] {
+  const { base, config } = trial.run;
+  const root = realPath(base.config!.root);
+  const file = writePatch(trial, trial.comparison.old.mutants[mistake.mutant], root);
+  const path = join(config.directory, BASE_FOLDER);
+  const folder = shellWord(displayPath(path));
+  const inFolder = (one: string): string => displayPath(join(path, pathInRepository(one, root)));
+  return [
+    `git worktree add --detach ${folder} ${base.commit}`,
+    `git -C ${folder} apply ${shellWord(slashed(relative(path, file)))}`,
+    commandOf(old, inFolder),
+    `git worktree remove --force ${folder}`,
+  ];
+}
+
+/** Other checks of the gate may settle the doubts of this one. `show` turns a path into a word of the command. */
+function commandOf({ types, ...check }: CiCheck, show: (path: string) => string): string {
+  const files = check.files && { files: mapFiles(check.files, (file) => show(resolve(file))) };
+  return shellCommand(wordsOf(show(check.path), { ...check, ...files, strict: false }));
+}
+
+/**
+ * The next run does not delete the patch, because the last command needs it after that run. Its name depends on its
+ * content, so an old patch is never taken for a new one.
+ */
+function writePatch({ run }: Trial, placed: PlacedMutant, root: string): string {
+  const { reportDirectory } = run.config;
+  const patch = patchOf(placed, pathInRepository(placed.path, root));
+  const store = new Store(join(reportDirectory, "mistakes"), /^[0-9a-f]{8}\.patch$/);
+  const file = store.pathOf(`${hashOf(patch).slice(0, 8)}.patch`);
+  attempt(`cannot write reports to ${displayPath(reportDirectory)}`, () => {
+    store.prepare();
+    store.write(basename(file), patch);
+  });
+  return file;
 }

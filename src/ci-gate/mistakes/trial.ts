@@ -54,7 +54,8 @@ export async function withTrial<Result>(
     opened.push(await open(probed.old, run, run.base.config!.inBase));
     opened.push(await open(probed.now, run, (task) => task()));
     const checks = new Map(edited.pairs.map(modelsOf));
-    const comparison = new Comparison({ old: opened[0], now: opened[1], checks, renamed: edited.renamed });
+    const { renamed, former } = edited;
+    const comparison = new Comparison({ old: opened[0], now: opened[1], checks, renamed, former });
     return await work({ edited, run, probed, comparison });
   } finally {
     for (const spec of opened) await spec.end();

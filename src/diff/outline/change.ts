@@ -28,8 +28,10 @@ export interface LostMistake {
   /** The lines that the mistake changes, before and after. */
   readonly before: readonly string[];
   readonly after: readonly string[];
-  /** These commands add the mistake, run the checks that miss it, and remove it again. */
+  /** These commands add the mistake, run a check that misses it, and remove it again. */
   readonly commands: readonly string[];
+  /** These do the same in a copy of the base, where the check fails. */
+  readonly baseCommands: readonly string[];
 }
 
 /** A change without its surroundings. */
@@ -47,6 +49,8 @@ export interface Declaration {
   readonly shape: string;
   /** Equal for two declarations whose code is only rearranged. */
   readonly operations: string;
+  /** The state variables, fields and strings of that code, in their order. Its shape and operations leave them out. */
+  readonly names: readonly string[];
   /** The shapes of the assertions in that code. */
   readonly assertions: readonly string[];
   readonly location: Place | null;
@@ -63,6 +67,10 @@ export interface Outline {
   readonly declarations: readonly Declaration[];
   /** The properties that the check selects. */
   readonly selected: readonly string[];
+  /** The actions that have `expected: false`. */
+  readonly optionalActions: readonly string[];
+  /** The names that must differ from each other: those of the state variables, the keys of each object, and the strings. */
+  readonly nameGroups: readonly (readonly string[])[];
   readonly parameters: ReadonlyMap<string, Setting>;
   /** The limits of bounds and budgets, the sizes of id sets, and the kinds of networks. They need no parameter. */
   readonly limits: ReadonlyMap<string, Setting>;

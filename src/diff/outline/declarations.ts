@@ -4,14 +4,16 @@ import type { Bundle } from "../../load/bundle.ts";
 import { hashOf } from "../../load/content-hash.ts";
 import { inputText } from "../../load/encoding.ts";
 import { sourcePlace } from "../../load/source-map.ts";
+import { stateName } from "../../mutate/evidence/former-names.ts";
 import { isTla } from "../../options/tla-files.ts";
 import { ACCEPTED } from "../../report/notes.ts";
 import { readPrinted } from "../../sanitizer/printed.ts";
 import type { SourceLocation } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { addTo } from "../../util/maps.ts";
-import type { Declaration } from "./change.ts";
+import type { Declaration, Outline } from "./change.ts";
 import { codeBesideNames } from "./named-code.ts";
+import { nameGroupsIn } from "./renaming.ts";
 import { type Names, Shapes } from "./shape.ts";
 
 type Helpers = ReadonlyMap<string, readonly string[]>;
@@ -22,7 +24,7 @@ interface NamedDeclaration {
 }
 
 /** The code of one declaration. */
-type Code = Pick<Declaration, "text" | "helpers" | "shape" | "operations" | "assertions">;
+type Code = Pick<Declaration, "text" | "helpers" | "shape" | "operations" | "names" | "assertions">;
 
 type CodeOf = (kind: string, name: string) => Code;
 
@@ -54,7 +56,7 @@ export function declarationsOf(bundle: Bundle, model: Model): Declaration[] {
 }
 
 function plainCode(text: string): Code {
-  return { text, helpers: {}, shape: text, operations: text, assertions: [] };
+  return { text, helpers: {}, shape: text, operations: text, names: [], assertions: [] };
 }
 
 function codeInTypeScript(bundle: Bundle, model: Model): CodeOf {
@@ -71,13 +73,14 @@ function codeInTypeScript(bundle: Bundle, model: Model): CodeOf {
       own.push(...(besideNames.get(name) ?? []));
     }
     const pieces = [...new Set(own)];
-    const { shape, operations, helpers } = shapes.of(pieces, name);
+    const { shape, operations, helpers, names: read } = shapes.of(pieces, name);
     const used = helpers.map((helper) => [helper, names.helpers.get(helper)!] as const);
     return {
       text: plain(pieces.join("\n")),
       helpers: Object.fromEntries(used.map(([helper, code]) => [plain(helper), plain(code.join("\n"))])),
       shape: hashOf(shape),
       operations: hashOf(JSON.stringify(operations)),
+      names: read,
       assertions: shapes.ofAssertions([...pieces, ...used.flatMap(([, code]) => code)]).map(hashOf),
     };
   };
@@ -91,6 +94,13 @@ function codeInTla({ inputs }: Bundle): CodeOf {
     const text = withoutLayout(code);
     return { ...plainCode(JSON.stringify([text, helpers])), text, helpers: Object.fromEntries(helpers) };
   };
+}
+
+/** Returns the `nameGroups` of an outline. In TLA+, the text decides. */
+export function nameGroupsOf(bundle: Bundle, { frontEnd, variables, idSets }: Model): Outline["nameGroups"] {
+  if (frontEnd !== null) return [];
+  const state = [...variables, ...idSets].map(({ name }) => stateName(name));
+  return [state, ...nameGroupsIn(readPrinted(bundle.file).text)];
 }
 
 /** Returns all code of a TypeScript spec, in the form that the text of a declaration has. */

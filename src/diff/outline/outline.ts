@@ -9,7 +9,7 @@ import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import { type PropertySelection, selectedAmong } from "../../spec/selection.ts";
 import type { Outline, Setting } from "./change.ts";
-import { declarationsOf } from "./declarations.ts";
+import { declarationsOf, nameGroupsOf } from "./declarations.ts";
 
 export function outlineOf(
   loaded: LoadedFile,
@@ -21,6 +21,8 @@ export function outlineOf(
   return {
     declarations: declarationsOf(loaded.bundle, model),
     selected: selectedAmong(model.properties, selection).map(({ name }) => name),
+    optionalActions: model.actions.flatMap(({ name, isOptional }) => (isOptional ? name : [])),
+    nameGroups: nameGroupsOf(loaded.bundle, model),
     parameters: new Map(parameters.map(([name, value]) => [name, settingOf(loaded.spec, name, value)])),
     limits: new Map([...limitSettings(model), ...networkSettings(model)]),
   };

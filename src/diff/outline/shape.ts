@@ -1,10 +1,11 @@
 /**
  * The shape of a declaration is its code and that of its helpers, without the names of variables and functions. So a
- * renaming leaves the shape equal. A state variable keeps the name under which the model declares it.
+ * renaming leaves the shape equal. Its state variables, fields and strings form a list beside it (renaming.ts).
  *
- * Its operations are the operators, constants, fields and branches of that code, in no order. They stay equal if code is
+ * Its operations are the operators, constants and branches of that code, in no order. They stay equal if code is
  * only rearranged, as when an expression becomes a function.
  */
+import { stateName } from "../../mutate/evidence/former-names.ts";
 import { ParsedModule } from "../../sanitizer/lint/parsed-module.ts";
 import { type Node, type NodeOf, tokensOf } from "../../sanitizer/lint/syntax.ts";
 import { cached } from "../../util/maps.ts";
@@ -21,6 +22,7 @@ export interface Names {
 export interface Shape {
   readonly shape: string;
   readonly operations: readonly string[];
+  readonly names: readonly string[];
   /** The helpers that the code uses, directly or not. */
   readonly helpers: readonly string[];
 }
@@ -30,6 +32,7 @@ interface ShapeWriter {
   /** Returns the text for a name that a piece of code uses, but does not declare. */
   readonly nameText: (name: string) => string;
   readonly operations: string[];
+  readonly names: string[];
 }
 
 /** These nodes only connect operations. */
@@ -54,10 +57,14 @@ export class Shapes {
   of(pieces: readonly string[], name: string): Shape {
     const literal = JSON.stringify(name);
     const computed = pieces.some((piece) => piece.includes(literal)) ? [] : [name];
-    return this.#withHelpers((writer) => [
-      ...pieces.map((piece) => this.#textOf(piece, writer).replace(literal, "")),
-      ...computed,
-    ]);
+    const withoutName = (piece: string, writer: ShapeWriter): string => {
+      const before = writer.names.length;
+      const text = this.#textOf(piece, writer);
+      const at = writer.names.indexOf(name, before);
+      if (at >= 0) writer.names.splice(at, 1);
+      return text;
+    };
+    return this.#withHelpers((writer) => [...pieces.map((piece) => withoutName(piece, writer)), ...computed]);
   }
 
   /** Returns the shape of the condition of each call of `assert`. */
@@ -67,7 +74,10 @@ export class Shapes {
       module.nodes.flatMap((node) => {
         if (node.type !== "CallExpression" || node.arguments.length === 0) return [];
         if (!/\bassert\d*\)?$/.test(module.textOf(node.callee))) return [];
-        return this.#withHelpers((writer) => [serialized(module, node.arguments[0], writer)]).shape;
+        const { shape, names } = this.#withHelpers((writer) => [
+          serialized(module, node.arguments[0], writer),
+        ]);
+        return JSON.stringify([shape, names]);
       }),
     );
   }
@@ -76,19 +86,21 @@ export class Shapes {
     const { helpers, state, original } = this.#names;
     const used: string[] = [];
     const operations: string[] = [];
+    const names: string[] = [];
     const nameText = (name: string): string => {
       if (helpers.has(name)) {
         if (!used.includes(name)) used.push(name);
         return `helper ${used.indexOf(name)}`;
       }
-      operations.push(state.has(name) ? `state ${state.get(name)}` : original(name));
+      if (state.has(name)) names.push(stateName(state.get(name)!));
+      operations.push(state.has(name) ? "state" : original(name));
       return operations.at(-1)!;
     };
-    const writer = { nameText, operations };
+    const writer = { nameText, operations, names };
     const texts = write(writer);
     // The list grows while it is read.
     for (const name of used) texts.push(...helpers.get(name)!.map((piece) => this.#textOf(piece, writer)));
-    return { shape: texts.join("\n"), operations: operations.sort(), helpers: used };
+    return { shape: texts.join("\n"), operations: operations.sort(), names, helpers: used };
   }
 
   #textOf(piece: string, writer: ShapeWriter): string {
@@ -115,14 +127,14 @@ export class Shapes {
   }
 }
 
-function serialized(module: ParsedModule, root: Node, { nameText, operations }: ShapeWriter): string {
+function serialized(module: ParsedModule, root: Node, { nameText, operations, names }: ShapeWriter): string {
   const locals: object[] = [];
   const textOf = (identifier: NodeOf<"Identifier">): string => {
     const variable = module.variableOf(identifier);
     if (variable === null) {
       if (module.globalNameOf(identifier) !== null) return nameText(identifier.name);
-      operations.push(`field ${identifier.name}`);
-      return operations.at(-1)!;
+      names.push(identifier.name);
+      return "field";
     }
     if (!locals.includes(variable)) locals.push(variable);
     return `local ${locals.indexOf(variable)}`;
@@ -132,6 +144,10 @@ function serialized(module: ParsedModule, root: Node, { nameText, operations }: 
     if (typeof part === "bigint") return `${part}n`;
     if (field === "arguments") return withoutWording(module, part);
     if (part?.type === "Identifier") return textOf(part);
+    if (part?.type === "Literal" && typeof part.value === "string") {
+      names.push(part.value);
+      return "string";
+    }
     if (typeof part?.type === "string") operations.push(...operationOf(part));
     return part;
   });

@@ -121,15 +121,17 @@ const WEAKENING: Readonly<Record<string, readonly Difference["change"][]>> = {
   "accepted doubt": ["added"],
 };
 
-type Code = Omit<Declaration, "location" | "assertions">;
+type Code = Omit<Declaration, "location" | "names" | "assertions">;
 
 function codeByName(declarations: readonly Declaration[]): [string, Code][] {
   const keyOf = ({ kind, name }: Declaration): string => `${kind} ${name}`;
   return groups(declarations, keyOf).map((same) => {
     const { kind, name } = same[0];
-    const [text, shape, operations] = (["text", "shape", "operations"] as const).map((field) =>
-      [...new Set(same.map((one) => one[field]))].sort().join("\n"),
-    );
+    const joined = (partsOf: (one: Declaration) => readonly string[]): string =>
+      [...new Set(same.map((one) => partsOf(one).join("\n")))].sort().join("\n");
+    const text = joined((one) => [one.text]);
+    const shape = joined((one) => [one.shape, ...one.names]);
+    const operations = joined((one) => [one.operations, ...one.names.toSorted()]);
     const helpers = Object.fromEntries(same.flatMap((one) => Object.entries(one.helpers)).sort());
     return [keyOf(same[0]), { kind, name, text, helpers, shape, operations }];
   });
@@ -163,6 +165,19 @@ export function selectionChanges(
       detail: pair.new === null ? "no longer checked" : "now checked",
       isWeaker: pair.new === null,
     }));
+}
+
+/** Returns the actions that one check no longer expects to run. It would not notice if an edit disabled them. */
+export function expectationChanges(before: Outline, after: Outline): Difference[] {
+  const [olds, news] = [before, after].map(({ declarations }) =>
+    declarations.flatMap(({ kind, name }) => (kind === "action" ? name : [])),
+  );
+  const expected = olds.filter((name) => !before.optionalActions.includes(name));
+  // A new action may be an old one under another name.
+  const isOneGone = expected.some((name) => !news.includes(name));
+  return after.optionalActions
+    .filter((name) => expected.includes(name) || (isOneGone && news.includes(name) && !olds.includes(name)))
+    .map((name) => ({ kind: "action", name, change: "changed", detail: "expected: false", isWeaker: true }));
 }
 
 /** Compares the parameters and limits of one check. A limit that has changed just like a parameter is not repeated. */

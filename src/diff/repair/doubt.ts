@@ -7,14 +7,16 @@
  */
 
 import { withValues } from "../../options/changes.ts";
-import { checkOptions } from "../../options/options.ts";
+import { checkOptions, withSelection } from "../../options/options.ts";
 import { isTemporal } from "../../report/lasso.ts";
 import { listed } from "../../report/layout.ts";
 import { isOfProperty } from "../../step/trace.ts";
 import type { Declaration, Difference, Outline } from "../outline/change.ts";
+import { formerNames, withFormerNames } from "../outline/renaming.ts";
 import {
   type DeclarationChange,
   declarationChanges,
+  expectationChanges,
   inWords,
   isEditedProperty,
   renamingIn,
@@ -23,7 +25,15 @@ import {
 } from "../outline/spec-changes.ts";
 import { judgeByMutants } from "./mutants.ts";
 import { isOfSafety } from "./searches.ts";
-import type { BothChecked, Changes, CheckedSubject, Pair, Subject } from "./subject.ts";
+import {
+  type BothChecked,
+  type Changes,
+  type CheckedSubject,
+  type Pair,
+  type Subject,
+  searchSubject,
+  withoutReduce,
+} from "./subject.ts";
 
 /** A row names at most this many weakening edits. */
 const NAMED_MAX = 5;
@@ -49,12 +59,18 @@ export interface RowValues {
 export async function doubtsAbout(pair: Pair, values: RowValues, checks: BothChecked): Promise<Doubts> {
   const { changes } = values;
   const { bug, repair } = checks;
-  const [before, after] = [await outlineOf(pair.bug, changes), await outlineOf(pair.repair, changes)];
+  const [before, written] = [await outlineOf(pair.bug, changes), await outlineOf(pair.repair, changes)];
+  const former = formerNames([before], [written]);
+  const after = withFormerNames(written, former);
+  const isDisabled = (name: string): boolean => repair.result.coverage.actions[name]?.enabled === 0;
   const differences = await differencesOf(pair, before, after);
   const weaker = differences.filter((one) => one.isWeaker && isAsked(one, pair.bug, before, checks));
   const renamed = renamingIn(differences);
   const certain = [
     ...weaker.filter((one) => !(isEditedProperty(one) && one.isRearranged)).map(inWords),
+    ...expectationChanges(before, after).flatMap(({ name }) =>
+      isDisabled(name) ? `${name} is never enabled, and now has expected: false` : [],
+    ),
     ...(!weaker.some(({ kind }) => kind === "action") && hasEditedAssertion(bug, before, after)
       ? [`changed assertion in ${bug.failure!.property}`]
       : []),
@@ -62,10 +78,12 @@ export async function doubtsAbout(pair: Pair, values: RowValues, checks: BothChe
   const doubt =
     certain.length > 0
       ? weakerCheck(certain)
-      : (otherModel(checks, renamed) ?? (await cutTrace(pair.repair, values, bug)));
+      : (otherModel(checks, renamed) ??
+        (await cutTrace(pair.repair, values, bug)) ??
+        (await unseenStall(pair.bug, changes, bug)));
   // Such a check may be switched off in the repair. But a correct one may read the size of a quorum, so it is only named.
   const switched = switchedChecks(before, after);
-  const edits = { properties: weaker, renamed, switched, readsHistory: readsHistory(bug, before) };
+  const edits = { properties: weaker, renamed, former, switched, readsHistory: readsHistory(bug, before) };
   const isSameCode = bug.code.hash === repair.code.hash;
   const { weakenings, isUnshown } =
     doubt === null && !isSameCode
@@ -74,10 +92,24 @@ export async function doubtsAbout(pair: Pair, values: RowValues, checks: BothChe
   const taken = new Set(bug.failure!.trace.flatMap(({ actionName }) => actionName ?? []));
   return {
     doubt: doubt ?? (weakenings.length > 0 ? weakerCheck(weakenings) : null),
-    disabledActions: [...taken].filter((name) => repair.result.coverage.actions[name]?.enabled === 0),
+    disabledActions: [...taken].filter(isDisabled),
     switchedChecks: switched,
     isUnshown,
   };
+}
+
+/** A stall may need steps beyond the bounds. The repair's pass then says nothing, because the bug passes too. */
+async function unseenStall(
+  subject: Subject,
+  changes: Changes,
+  { failure }: CheckedSubject,
+): Promise<string | null> {
+  if (failure!.kind !== "no-progress") return null;
+  const options = { ...withSelection(withoutReduce(subject).options, [failure!.property]), deadlock: false };
+  const { failure: found, summary } = await searchSubject({ ...subject, options }, changes, false);
+  return found !== null || summary.isUndecided
+    ? null
+    : "the ordinary search of the bug does not show its stall";
 }
 
 function weakerCheck(reasons: readonly string[]): string {

@@ -1,6 +1,7 @@
 /** Finds the parameters by which a model can grow. Runs in the thread of a version. */
 
 import type { SizedModel } from "../../bounds/declare.ts";
+import { type Resizing, resizingsOf } from "../../bounds/resizing.ts";
 import { ModelSpace } from "../../bounds/space.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 
@@ -19,11 +20,14 @@ export interface Size {
   readonly value: number;
   /** Set if the spec has no such parameter. The value is then the size of its largest set of ids. */
   readonly isFixed?: true;
+  /** Set if the ids are no cluster, so that a correct protocol works with any number of them. */
+  readonly isOfClients?: true;
 }
 
 export interface Growable {
-  /** Null if the spec has no ids either. */
-  readonly size: Size | null;
+  readonly size: Size;
+  /** The numbers of proposers, clients and other ids outside the cluster. One of them may be the size. */
+  readonly ids: readonly Resizing[];
   /** Faults come first, because a larger cluster tolerates more of them. */
   readonly budgets: readonly Budget[];
 }
@@ -34,8 +38,14 @@ export function growableOf(spec: Spec, given: SizedModel, asked: readonly string
   const { sizing, limiting, faults } = space;
   const withValue = (name: string) => ({ name, value: Number(given.parameters[name]) });
   const rank = (name: string): number => (faults.includes(name) ? 0 : 2) + (asked.includes(name) ? 0 : 1);
+  const ids = resizingsOf(spec, given).filter(({ role }) => role === "ids");
+  const isOfClients = ids.some(({ name }) => name === sizing[0]);
   return {
-    size: sizing.length === 0 ? fixedSize(given) : withValue(sizing[0]),
+    size:
+      sizing.length === 0
+        ? fixedSize(given)
+        : { ...withValue(sizing[0]), ...(isOfClients && { isOfClients }) },
+    ids: ids.filter(({ lowest, value }) => lowest < value),
     budgets: limiting
       .filter((name) => !sizing.includes(name))
       .sort((a, b) => rank(a) - rank(b))
@@ -47,8 +57,7 @@ export function growableOf(spec: Spec, given: SizedModel, asked: readonly string
   };
 }
 
-function fixedSize({ model: { idSets } }: SizedModel): Size | null {
-  if (idSets.length === 0) return null;
-  const value = Math.max(...idSets.map(({ size }) => size));
+function fixedSize({ model: { idSets } }: SizedModel): Size {
+  const value = Math.max(1, ...idSets.map(({ size }) => size));
   return { name: "nodes", value, isFixed: true };
 }

@@ -14,7 +14,8 @@ import type { Violation } from "../../step/trace.ts";
 import { EXIT, UserError, wrongOption } from "../../system/errors.ts";
 import { causeOf } from "./cause.ts";
 import { cutTrace, doubtsAbout } from "./doubt.ts";
-import type { Budget, Size } from "./growable.ts";
+import { withFewerIds } from "./fewer-ids.ts";
+import type { Budget, Growable, Size } from "./growable.ts";
 import { type FailingModel, type FailingModels, failingModels, type KnownTrace } from "./known-trace.ts";
 import { isLowered, type Lowering, whyIdle, whyOfLowering } from "./lowered-rows.ts";
 import { isCounted, type RepairRow, type RepairTable, refutesRepair } from "./repair-report.ts";
@@ -42,9 +43,11 @@ export type BugRow = Pick<RepairRow, "size" | "raised" | "lowered" | "isOptional
 
 type OfRepair = Omit<RepairRow, keyof BugRow>;
 
+export type SizeOfTable = Pick<RepairTable, "sizeParameter" | "isSizeFixed">;
+
 /** Gets each row twice: after the check of the bug, and when it is whole. */
 export interface RowListener {
-  onBug(row: BugRow, sizeParameter: string): Promise<void>;
+  onBug(row: BugRow, table: SizeOfTable): Promise<void>;
   onRow(row: RepairRow): Promise<void>;
 }
 
@@ -67,6 +70,7 @@ export class Growth {
   readonly #pair: Pair;
   readonly #size: Size;
   readonly #budgets: readonly Budget[];
+  readonly #ids: Growable["ids"];
   readonly #rows: RepairRow[] = [];
   readonly #refusedSizes: number[] = [];
   /** The size whose check has begun last. */
@@ -79,12 +83,13 @@ export class Growth {
   #inGiven: CheckedSubject | undefined;
   readonly #listener: RowListener;
 
-  constructor(pair: Pair, size: Size, budgets: readonly Budget[], listener: RowListener) {
+  constructor(pair: Pair, { size, budgets, ids }: Growable, listener: RowListener) {
     this.#listener = listener;
     this.#pair = pair;
     this.#size = size;
     this.#currentSize = size.value;
     this.#budgets = budgets;
+    this.#ids = ids;
   }
 
   /** Checks each size from the given one up to `sizeMax`. */
@@ -105,7 +110,7 @@ export class Growth {
 
   /** An interrupt keeps the finished rows. */
   async #tableOf(addRows: () => Promise<void>): Promise<RepairTable> {
-    const table = { sizeParameter: this.#size.name, rows: this.#rows, refusedSizes: this.#refusedSizes };
+    const table = { ...this.#sizeOfTable, rows: this.#rows, refusedSizes: this.#refusedSizes };
     try {
       await addRows();
       return table;
@@ -113,6 +118,10 @@ export class Growth {
       if (!(error instanceof UserError) || error.code !== EXIT.interrupted) throw error;
       return { ...table, interruptedSize: this.#currentSize };
     }
+  }
+
+  get #sizeOfTable(): SizeOfTable {
+    return { sizeParameter: this.#size.name, ...(this.#size.isFixed && { isSizeFixed: true }) };
   }
 
   get #isRefuted(): boolean {
@@ -126,12 +135,16 @@ export class Growth {
       throw wrongOption(
         `--max-nodes ${sizeMax} is below the smallest model in which dscheck finds the bug, which has ${name}=${models[0].size}; raise it, or remove it`,
       );
-    if (smaller.length > 0) {
+    const mayLowerIds = sizeMax === null && this.#ids.length > 0 && given.bug.failure!.kind !== "no-progress";
+    if (smaller.length > 0 || mayLowerIds) {
       // A partial repair may hold in a smaller model. So no pass there makes up for a failure or a doubt in the given one.
       const row = await this.#addRow(models.at(-1)!, tryRepair);
       if (isCounted(row)) models.pop();
       else if (row.repair!.verdict !== "stopped" || row.doubt !== null) return;
-      else await this.#tryModelOfTrace(models);
+      else {
+        if (mayLowerIds) models.unshift(...(await this.#withFewerIds(models[0])));
+        await this.#tryModelOfTrace(models);
+      }
     }
     if (sizeMax === null) return this.#checkUntilDecided(models);
     for (let size = models[0].size; size <= sizeMax && !this.#isRefuted; size++) {
@@ -139,6 +152,28 @@ export class Growth {
       if (ofSize.length > 0) await this.#checkUntilDecided(ofSize);
       else if (!this.#rows.some((row) => row.size === size && isDecided(row))) await this.#checkSize(size);
     }
+  }
+
+  async #withFewerIds({ size, budgets, bug, switchedOff = [] }: RowModel): Promise<RowModel[]> {
+    const start = { changes: this.#changes(size, budgets), bug };
+    const found = await withFewerIds(
+      this.#pair,
+      this.#ids,
+      start,
+      this.#budgets.map(({ name }) => name),
+    );
+    if (found === null) return [];
+    const changed = Object.entries(found.changes).filter(
+      ([name, value]) => value !== this.#givenValueOf(name),
+    );
+    const stillOff = switchedOff.filter((name) => found.changes[name] === 0);
+    return [
+      this.#rowModelOf({ lowered: Object.fromEntries(changed), switchedOff: stillOff, bug: found.bug }, null),
+    ];
+  }
+
+  #givenValueOf(name: string): number {
+    return [...this.#budgets, ...this.#ids, this.#size].find((one) => one.name === name)!.value;
   }
 
   /** The smallest model may show only another bug of the same property. Removes the trace's model if its search ends. */
@@ -212,9 +247,7 @@ export class Growth {
   /** Sorts the budgets of a model by their relation to the given ones. */
   #comparedWithGiven(budgets: Changes): Pick<RepairRow, "raised" | "lowered"> {
     const withSign = (sign: number): [string, number][] =>
-      Object.entries(budgets).filter(
-        ([name, value]) => Math.sign(value - this.#budgets.find((one) => one.name === name)!.value) === sign,
-      );
+      Object.entries(budgets).filter(([name, value]) => Math.sign(value - this.#givenValueOf(name)) === sign);
     const lowered = withSign(-1);
     return {
       raised: Object.fromEntries(withSign(1)),
@@ -245,7 +278,7 @@ export class Growth {
       ...(isOptional && { isOptional }),
       bug: bug.summary,
     };
-    await this.#listener.onBug(ofBug, this.#size.name);
+    await this.#listener.onBug(ofBug, this.#sizeOfTable);
     const ofRepair =
       bug.failure === null ? { repair: null, doubt: null } : await this.#judgeRepair(model, check);
     const needsCause =

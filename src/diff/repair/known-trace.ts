@@ -51,6 +51,9 @@ export async function failingModels(
   { size, budgets }: { readonly size: Size; readonly budgets: readonly Budget[] },
 ): Promise<FailingModels> {
   const bug = "key" in trace ? await ofKey(pair.bug, trace) : await ofScenario(pair.bug, trace);
+  const given = { lowered: {}, switchedOff: [], bug };
+  // With lower budgets, a correct protocol may stall too.
+  if (bug.failure!.kind === "no-progress") return { given, smaller: [] };
   const { thread, parameters, options } = pair.bug;
   const proposed = await thread.call("smallerModels", parameters, {
     failure: bug.failure!,
@@ -73,7 +76,7 @@ export async function failingModels(
   }
   const ofTrace = proposed.find(({ isOfTrace }) => isOfTrace)?.lowered;
   return {
-    given: { lowered: {}, switchedOff: [], bug },
+    given,
     smaller: smaller.map((one) => ({ ...one, isOfTrace: isDeepStrictEqual(one.lowered, ofTrace) })),
   };
 }

@@ -9,7 +9,7 @@ import { listed } from "../../report/layout.ts";
 import type { Parameter } from "../../spec/parameters.ts";
 import type { Size } from "./growable.ts";
 import { OF_LOWERING } from "./repair-report.ts";
-import { repeatTrace } from "./searches.ts";
+import { isOfLiveness, repeatTrace } from "./searches.ts";
 import { isSameFailure } from "./shared-failure.ts";
 import type { Changes, CheckedSubject, Subject } from "./subject.ts";
 
@@ -36,7 +36,7 @@ export async function whyOfLowering(
   if (checked.summary.unreached !== undefined) return OF_LOWERING.goal;
   if (checked.result.violations.length === 0) return null;
   if (await lacksBudget(lowering, repair, checked)) return OF_LOWERING.progress;
-  if (lowering.size >= lowering.given.value) return null;
+  if (lowering.size >= lowering.given.value || lowering.given.isOfClients) return null;
   const declared = await repair.thread.call("parameters");
   return hasEnoughNodes(lowering, declared, checked) ? null : OF_LOWERING.nodes;
 }
@@ -44,7 +44,11 @@ export async function whyOfLowering(
 /** A guard that reads `s.left` stops any protocol at the end of that budget. The same steps then continue with more of it. */
 async function lacksBudget(lowering: Lowering, repair: Subject, checked: CheckedSubject): Promise<boolean> {
   const { failure } = checked;
-  if (!lowering.hasLowerBudgets || (failure?.kind !== "deadlock" && failure?.kind !== "temporal"))
+  if (
+    !lowering.hasLowerBudgets ||
+    failure === null ||
+    !(failure.kind === "deadlock" || isOfLiveness(failure))
+  )
     return false;
   const repeated = await repeatTrace(repair, lowering.withGivenBudgets, checked);
   return repeated === null || !isSameFailure(repeated.failure!, failure);

@@ -8,6 +8,7 @@ import { catalogueOf } from "../../mutate/evidence/catalogue.ts";
 import { Comparison, type PairedMistake } from "../../mutate/evidence/comparison.ts";
 import { judgeProperties } from "../../mutate/evidence/edited-property.ts";
 import { stepsOfTrace } from "../../mutate/evidence/follow.ts";
+import type { FormerNames } from "../../mutate/evidence/former-names.ts";
 import { MutableSpec } from "../../mutate/evidence/mutable-spec.ts";
 import { type Failure, failureOfViolation } from "../../mutate/evidence/witness.ts";
 import { checkOptions } from "../../options/options.ts";
@@ -15,6 +16,7 @@ import type { Violation } from "../../step/trace.ts";
 import { EXIT, UserError } from "../../system/errors.ts";
 import type { Difference } from "../outline/change.ts";
 import { inWords } from "../outline/spec-changes.ts";
+import { isOfLiveness } from "./searches.ts";
 import type { BothChecked, CheckedSubject, Pair, Subject } from "./subject.ts";
 
 /** At most this many mutants get a search that may not end. */
@@ -27,6 +29,7 @@ export interface EditedChecks {
   /** The edited properties. All are only rearranged. */
   readonly properties: readonly Difference[];
   readonly renamed: ReadonlyMap<string, string>;
+  readonly former: FormerNames;
   /** The checks that read a parameter in which the versions differ. The verdict only names them. */
   readonly switched: readonly string[];
   /** Whether the bug's property reads a history. */
@@ -50,7 +53,13 @@ export async function judgeByMutants(
     opened.push(await open(pair.bug, bug));
     opened.push(await open(pair.repair, repair));
     const [old, now] = opened;
-    const comparison = new Comparison({ old, now, checks: new Map(), renamed: edits.renamed });
+    const comparison = new Comparison({
+      old,
+      now,
+      checks: new Map(),
+      renamed: edits.renamed,
+      former: edits.former,
+    });
     if ((await now.models()).length > 0) return await judge(comparison, bug.failure!, edits);
   } catch (error) {
     if (!(error instanceof UserError) || error.code === EXIT.interrupted) throw error;
@@ -113,7 +122,7 @@ async function judgeOwnFailure(
   if (properties.length > 0) return weaker(...properties.map(inWords));
   // A correct repair of a deadlock may leave no way to one, and no edit of the actions can switch that check off.
   if (failure.kind === "deadlock" || (await failsAgain(now, others, violation, failure))) return weaker();
-  const found = await searchMutants(now, [...ofRepair, ...others], failure, violation.kind === "temporal");
+  const found = await searchMutants(now, [...ofRepair, ...others], failure, isOfLiveness(violation));
   // No mutant puts deleted code back. Such a repair lets the bug's steps run, and changes the protocol's own state.
   const mayBeDeletion = async (): Promise<boolean> =>
     !readsHistory &&
@@ -131,7 +140,7 @@ async function failsAgain(
   failure: Failure,
 ): Promise<boolean> {
   const steps = stepsOfTrace(violation);
-  for (const inRules of violation.kind === "temporal" ? [] : mutants) {
+  for (const inRules of isOfLiveness(violation) ? [] : mutants) {
     const followed = await spec.take({ model: MODEL, inRules }, failure, steps);
     if (followed?.failure) return true;
   }

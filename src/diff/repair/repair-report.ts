@@ -15,6 +15,8 @@ export type RepairSearch = "ordinary" | "reduced" | "any-rounds" | "walks" | "tr
 export interface RepairCheck {
   /** The verdict of the check. */
   readonly verdict: Verdict;
+  /** Set if the verdict is "stopped" only because the bounds leave a temporal property undecided. */
+  readonly isUndecided?: true;
   /** The first failure, or null. */
   readonly failure: {
     /** The property, the action of an assertion or error, or "deadlock". */
@@ -42,7 +44,7 @@ export interface RepairRow {
   readonly size: number;
   /** The budgets that are higher than the given ones, with their values. */
   readonly raised: Readonly<Record<string, number>>;
-  /** The budgets that are lower than the given ones, with their values; absent if there are none. */
+  /** The budgets and the numbers of other ids that are lower than the given ones, with their values; absent if there are none. */
   readonly lowered?: Readonly<Record<string, number>>;
   /** Set if the verdict needs no evidence for this size, as for the model of a known trace. A failure here still matters. */
   readonly isOptional?: true;
@@ -84,6 +86,8 @@ export interface RepairCause {
 export interface RepairTable {
   /** The parameter that sets the number of nodes. */
   readonly sizeParameter: string;
+  /** Set if the spec has no such parameter. `size` is then the size of its largest set of ids, or 1 if it has none. */
+  readonly isSizeFixed?: true;
   /** The models, in the order of their checks. */
   readonly rows: readonly RepairRow[];
   /** The sizes that one of the specs does not accept. */

@@ -1,9 +1,8 @@
 /**
  * Chooses the searches for the two versions in one model. Any real trace shows a bug, so its check may use walks.
  *
- * The rule for a repair: it passes only if a plain check in this model would not fail. So the ordinary search runs first.
- * If that stops, a search for safety alone stands in, but only if its model contains this one. Walks then spend a fixed
- * amount of work on deadlocks and temporal properties. They can refute a repair, but never confirm it.
+ * The rule for a repair: it passes only if a plain check in this model would not fail. So it gets the scheduler of that
+ * command (check/sizes). Walks can refute a repair, but never confirm it.
  */
 
 import { stopTraits } from "../../engine/stop.ts";
@@ -21,6 +20,7 @@ import {
   type CheckedSubject,
   fitOf,
   type Subject,
+  scheduleSubject,
   searchSubject,
   walkSubject,
   withoutReduce,
@@ -38,6 +38,11 @@ export const WALK_STATES = 30_000;
 /** Whether `--reduce` finds failures of this kind. */
 export function isOfSafety({ kind }: Violation): boolean {
   return kind === "invariant" || kind === "step" || kind === "assertion";
+}
+
+/** Whether a failure is a lasso or a stall. */
+export function isOfLiveness({ kind }: Violation): boolean {
+  return kind === "temporal" || kind === "no-progress";
 }
 
 /** Whether a check has ended without a failure, and before it had seen all states. */
@@ -67,6 +72,10 @@ export async function checkBug(
     const walked = await walkSubject(bug, changes);
     if (walked.failure === null) throw error;
     return after("any-rounds", walked);
+  }
+  if (searched.summary.isUndecided) {
+    const tested = await walkSubject(bug, changes, { requireProgress: true, maxStates: WALK_STATES });
+    return tested.failure === null ? searched : after("ordinary", tested);
   }
   return hasStopped(searched) ? after(searched.summary.search, await walkSubject(bug, changes)) : searched;
 }
@@ -118,36 +127,24 @@ async function searchBriefly(plain: Subject, changes: Changes): Promise<CheckedS
   const first = await upTo(ORDINARY_STATES);
   const { stopped, states } = first.result;
   const mayEnd = stopped?.by === "states" && states.queued < NEAR_END.queuedShare * states.distinct;
-  return plain.hasKnownTrace && mayEnd && allowed > ORDINARY_STATES ? upTo(NEAR_END.states) : first;
+  return mayEnd && allowed > ORDINARY_STATES ? upTo(NEAR_END.states) : first;
 }
 
 async function searchRepair(repair: Subject, changes: Changes, bug: CheckedSubject): Promise<CheckedSubject> {
-  const fit = await fitOf(repair, changes);
-  const { reduce } = repair.options;
-  const mayReduce = reduce || (fit !== "ordinary" && allowsReduce(bug));
-  // If the user gives any number of rounds, the plain check covers only safety itself.
-  if (fit === "unlimited" || !mayReduce) return searchSubject(repair, changes, false);
-  const plain = withoutReduce(repair);
-  const isLarge = reduce || fit === "reduced" || bug.summary.search === "walks" || repair.hasKnownTrace;
-  const ordinary = await (isLarge ? searchBriefly(plain, changes) : searchSubject(plain, changes, false));
-  if (!hasStopped(ordinary)) return ordinary;
-  const walked = await walkSubject(plain, changes, { maxStates: WALK_STATES });
-  if (walked.failure !== null) return after("ordinary", walked);
-  const ofAnyRounds = async () =>
-    reachAllGoals(ordinary, walked) ? passForAnyRounds(repair, changes) : null;
-  if (!repair.hasKnownTrace)
-    return after("ordinary", (await ofAnyRounds()) ?? (await searchSubject(repair, changes, true)));
-  // The budgets are as low as the bug allows, which suits the search by paths. So the bounded model comes first.
-  const reduced = await searchSubject(repair, changes, true);
-  return after("ordinary", hasStopped(reduced) ? ((await ofAnyRounds()) ?? reduced) : reduced);
+  // `--reduce` says nothing about any other bug, so the ordinary search must not give way to it.
+  if (!allowsReduce(bug)) return scheduleSubject(repair, changes, "one");
+  const searched = await scheduleSubject(repair, changes, "main");
+  const mayLift =
+    hasStopped(searched) && reachesAllGoals(searched) && (await fitOf(repair, changes)) !== "unlimited";
+  const ofAnyRounds = mayLift ? await passForAnyRounds(repair, changes) : null;
+  return ofAnyRounds === null ? searched : after("ordinary", ofAnyRounds);
 }
 
 /** A larger model may reach a goal that this one misses, so only a search of this model is evidence for a goal. */
-function reachAllGoals(ordinary: CheckedSubject, walked: CheckedSubject): boolean {
-  const all = [...ordinary.result.properties, ...walked.result.properties];
-  return all
-    .filter(({ kind, verdict }) => kind === "reachable" && verdict !== "not-checked")
-    .every((goal) => all.some(({ name, verdict }) => name === goal.name && verdict === "reached"));
+function reachesAllGoals({ result }: CheckedSubject): boolean {
+  return result.properties.every(
+    ({ kind, verdict }) => kind !== "reachable" || ["not-checked", "reached"].includes(verdict),
+  );
 }
 
 /** Some specs, such as the paper's Raft, end only without their bound. A pass covers the bound, but a failure may lie beyond it. */
@@ -207,7 +204,9 @@ export async function repeatKey(
   repeat: string,
   added: RawOptions = {},
 ): Promise<CheckedSubject | null> {
-  const checked = await walkSubject(subject, changes, { repeat, ...limitsFor(repeat), ...added });
+  const mayStall = subject.isBug && parseKeys(repeat)?.some((key) => "testsProgress" in key);
+  const options = { repeat, ...limitsFor(repeat), ...(mayStall && { requireProgress: true }), ...added };
+  const checked = await walkSubject(subject, changes, options);
   const { failure, run, result } = checked;
   // A simulation also tries a key on the models of earlier releases, in which the repair is not checked.
   const isFormer = run.modelOf !== undefined && !subject.parameters.some(({ name }) => name === MODEL_OF);

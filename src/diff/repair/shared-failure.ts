@@ -10,7 +10,7 @@ import { withValues } from "../../options/changes.ts";
 import { withSelection } from "../../options/options.ts";
 import { isOfAction, isOfProperty, type Violation } from "../../step/trace.ts";
 import { isPackaged } from "../../system/packaged.ts";
-import { hasStopped, isOfSafety, WALK_STATES } from "./searches.ts";
+import { hasStopped, isOfLiveness, isOfSafety, WALK_STATES } from "./searches.ts";
 import {
   type BothChecked,
   type CheckedSubject,
@@ -29,7 +29,9 @@ const OF_BOTH = "both versions have this failure";
 export type Relation = "the bug" | "maybe of budgets" | "another";
 
 export function isSameFailure(one: Violation, other: Violation): boolean {
-  return one.kind === other.kind && one.property === other.property;
+  return (
+    (one.kind === other.kind || (isOfLiveness(one) && isOfLiveness(other))) && one.property === other.property
+  );
 }
 
 /** Returns why the repair's violation does not count, or null. */
@@ -42,7 +44,10 @@ export async function whyUnrelated(
   const [failure] = repair.result.violations;
   const packaged = await packagedWithFailure(pair, checks);
   if (packaged === null && relation === "the bug") return null;
-  if (!isSameFailure(bug.failure!, failure) && (await searchFor(failure, pair.bug, bug)) === null)
+  if (
+    !isSameFailure(bug.failure!, failure) &&
+    (await searchFor(failure, pair.bug, bug, repair.resized)) === null
+  )
     return null;
   if (packaged !== null) return `${versionName(packaged)} has this failure too`;
   return relation === "another" ? OF_BOTH : `${OF_BOTH} with raised budgets`;
@@ -73,7 +78,7 @@ async function packagedWithFailure(pair: Pair, { bug, repair }: BothChecked): Pr
   if (changed !== true && !(isSeeded && isPackaged(thread.source.path))) return null;
   const switches = { ...(changed === true && { changed: false }), ...(isSeeded && { bug: "none" }) };
   const [failure] = repair.result.violations;
-  if (failure.kind !== "temporal") return thread.call("sameFailure", switches, bug.run, failure);
+  if (!isOfLiveness(failure)) return thread.call("sameFailure", switches, bug.run, failure);
   return (await searchFor(failure, pair.bug, bug, switches)) === null ? null : switches;
 }
 
@@ -94,7 +99,7 @@ export async function searchFor(
     // No option switches an assertion off.
     continue: result.violations.some(isOfAction),
   };
-  const searched = { thread, parameters: given, options: only };
+  const searched = { ...subject, parameters: given, options: only };
   const full = summarized(searched, await thread.check(given, only, HOOKS));
   // Walks may have found the failure in the other version, beyond the reach of a full search.
   const found = hasStopped(full) ? await walkSubject(searched, {}, { maxStates: WALK_STATES }) : full;

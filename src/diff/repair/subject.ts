@@ -1,13 +1,15 @@
 /** Checks one of the two versions, the bug or the repair, in one model. */
 
+import type { ParameterValues } from "../../bounds/declare.ts";
 import type { CommandHooks } from "../../check/run/check.ts";
 import { withValues } from "../../options/changes.ts";
 import { allowingReduce } from "../../options/implied-reduce.ts";
 import { optionWords, parameterWords } from "../../options/option-words.ts";
-import { checkOptions, type RawOptions } from "../../options/options.ts";
+import { type CheckedOptions, checkOptions, type RawOptions } from "../../options/options.ts";
 import { assumptionsOf } from "../../report/assumptions.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import { progressLine } from "../../report/progress/progress.ts";
+import type { SizeRow } from "../../report/sizes.ts";
 import type { SearchResult } from "../../search/result.ts";
 import type { Violation } from "../../step/trace.ts";
 import { shellCommand } from "../../system/shell.ts";
@@ -23,8 +25,8 @@ export interface Subject {
   readonly options: RawOptions;
   /** Whether walks replace that search. Only the bug has this field. */
   readonly simulates?: boolean;
-  /** Whether the user has given a trace of the bug. Only the repair has this field. */
-  readonly hasKnownTrace?: boolean;
+  /** Set for the bug. A stall in a walk is its failure. */
+  readonly isBug?: true;
 }
 
 export interface Pair {
@@ -37,8 +39,10 @@ export type Changes = Readonly<Record<string, number>>;
 
 export interface CheckedSubject extends CheckedVersion {
   readonly parameters: GivenParameters;
-  /** The first violation. A stall is none, because it is no proof, and may need steps beyond the bounds. */
+  /** The first violation. A stall is no proof, so the repair has that failure only if its ordinary search is undecided. */
   readonly failure: Violation | null;
+  /** The values of the size that has failed, if the scheduler has chosen another one. `parameters` include them. */
+  readonly resized: Changes;
   readonly summary: RepairCheck & { readonly search: RepairSearch };
 }
 
@@ -79,6 +83,16 @@ export function searchSubject(subject: Subject, changes: Changes, reduces: boole
   return check({ ...subject, parameters: withValues(subject.parameters, changes), options });
 }
 
+/** Searches with the scheduler of the plain command. */
+export function scheduleSubject(
+  subject: Subject,
+  changes: Changes,
+  sizes: NonNullable<CheckedOptions["sizes"]>,
+): Promise<CheckedSubject> {
+  const adjust: CommandHooks["adjust"] = (all) => ({ ...HOOKS.adjust!(all), sizes });
+  return check({ ...subject, parameters: withValues(subject.parameters, changes) }, { adjust });
+}
+
 /** Simulates the same model. `added` has further options of the simulation. */
 export async function walkSubject(
   subject: Subject,
@@ -90,36 +104,65 @@ export async function walkSubject(
   const given = withValues(subject.parameters, changes);
   const skipsDeadlocks = reduce || skipIdle || (await fitOf(subject, changes)) === "unlimited";
   return check({
-    thread,
+    ...subject,
     parameters: withValues(given, await thread.call("valuesOfSearch", given)),
     options: { ...common, ...(skipsDeadlocks ? { deadlock: false } : {}), simulate: true, ...added },
   });
 }
 
-async function check(subject: Subject): Promise<CheckedSubject> {
+async function check(subject: Subject, hooks = HOOKS): Promise<CheckedSubject> {
   const { thread, parameters, options } = subject;
   const progress = progressLine(process.stderr, { name: commandOf(subject) });
   const all = { ...options, continue: false, onProgress: progress.show };
-  return summarized(subject, await thread.check(parameters, all, HOOKS).finally(progress.clear));
+  return summarized(subject, await thread.check(parameters, all, hooks).finally(progress.clear));
 }
 
-export function summarized(subject: Subject, checked: CheckedVersion): CheckedSubject {
-  const { thread, parameters, options } = subject;
+export function summarized(asked: Subject, checked: CheckedVersion): CheckedSubject {
   const { run, result } = checked;
+  const rows = run.sizes?.rows ?? [];
+  const role = rows.find(({ isReported }) => isReported)?.role ?? "main";
+  const resized = changedValues(checked.values, run.parameters);
+  const subject = {
+    ...asked,
+    parameters: withValues(asked.parameters, resized),
+    options: optionsOfRow(role, asked),
+  };
   const [first = null] = result.violations;
-  const failure = first?.kind === "no-progress" ? null : first;
+  const failure = first?.kind === "no-progress" && !asked.isBug && role !== "progress" ? null : first;
   const repeat = failure === null ? undefined : result.simulation?.repeat;
   const unreached = unreachedIn(result);
   const summary = {
     verdict: judgementOf(result).verdict,
+    ...(failure === null && result.stopped?.by === "bounds" && { isUndecided: true as const }),
     failure: failure && failureSummary(failure),
     ...(unreached.length > 0 && { unreached }),
-    search: searchOf(checked, options),
+    search: searchOf(checked, asked.options),
+    ...(role === "reduced" && { earlierSearch: "ordinary" as const }),
     isReduced: result.reduce?.applied === true,
     assumed: assumptionsOf(run, result),
-    command: thread.source.root === null ? commandOf({ ...subject, options: { ...options, repeat } }) : null,
+    command:
+      asked.thread.source.root === null
+        ? commandOf({ ...subject, options: { ...subject.options, repeat } })
+        : null,
   };
-  return { ...checked, parameters, failure, summary };
+  return { ...checked, parameters: subject.parameters, resized, failure, summary };
+}
+
+function changedValues(asked: ParameterValues, searched: ParameterValues): Changes {
+  return Object.fromEntries(
+    Object.entries(searched).flatMap(([name, value]) =>
+      typeof value === "number" && value !== (asked[name] ?? 0) ? [[name, value]] : [],
+    ),
+  );
+}
+
+/** Returns the options that repeat the deciding row of a check. */
+function optionsOfRow(role: SizeRow["role"], subject: Subject): RawOptions {
+  const { reduce, skipIdle, ...ordinary } = subject.options;
+  if (role === "main") return subject.options;
+  if (role === "reduced") return { ...ordinary, deadlock: undefined, reduce: true };
+  if (role === "progress") return { ...ordinary, simulate: true, requireProgress: true };
+  return role === "bug-finder" ? { ...ordinary, simulate: true } : ordinary;
 }
 
 export function failureSummary({ property, trace }: Violation): RepairCheck["failure"] {

@@ -1,5 +1,6 @@
 /** Two versions of a spec with their paired mutants, and the probes that try a mistake of the old one in the new one. */
 import type { Catalogue, Mistake, ModelWitness } from "./catalogue.ts";
+import type { FormerNames } from "./former-names.ts";
 import type { MutableSpec } from "./mutable-spec.ts";
 import { pairedMutants } from "./pairing.ts";
 import type { Failure, Sought, TakenSteps, Wanted, WitnessStep } from "./witness.ts";
@@ -20,6 +21,7 @@ export interface Versions {
   readonly checks: ReadonlyMap<number, number>;
   /** The new name of each renamed property. */
   readonly renamed: ReadonlyMap<string, string>;
+  readonly former: FormerNames;
 }
 
 export class Comparison {
@@ -32,7 +34,7 @@ export class Comparison {
     this.#versions = versions;
     this.old = versions.old;
     this.now = versions.now;
-    this.partners = pairedMutants(this.old.mutants, this.now.mutants);
+    this.partners = pairedMutants(this.old.mutants, this.now.mutants, versions.former);
   }
 
   paired({ mistakes }: Catalogue): PairedMistake[] {

@@ -40,6 +40,8 @@ export class Escapes {
       if (!isComplete && (await isLarge(comparison, found))) openCount++;
       if (found !== null) this.caught.push(mistake);
       else if (await comparison.hasNoEffect(mistake)) this.inert.push(mistake);
+      // A second way to a goal hides no failure.
+      else if (mistake.witnesses.every(({ isGoal }) => isGoal)) continue;
       else if (isComplete) yield mistake;
       else likely.push(mistake);
       if (likely.length === HANDFUL) yield* likely.splice(0);
@@ -82,7 +84,7 @@ export async function mistakeOfEmptied(
   const wanted = comparison.failureNow(failure);
   const caught = mistakes
     .flatMap((mistake) => mistake.witnesses.map((witness) => ({ mistake, witness })))
-    .filter(({ witness }) => isSameFailure(witness, failure))
+    .filter(({ witness }) => isSameFailure(witness, failure) && !witness.isGoal)
     .sort((a, b) => lengthOf(a.witness) - lengthOf(b.witness));
   for (const { mistake, witness } of caught)
     if (hasSteps(witness) && (await comparison.replay(mistake.partner, witness, wanted))?.failure)

@@ -53,7 +53,7 @@ export function soughtByStates(probed: ProbedModel, wanted: Wanted, statesMax: n
   const goals = isComplete ? searched.properties.filter(({ verdict }) => verdict === "unreached") : [];
   const witnesses = [
     ...searched.violations.flatMap((violation) => witnessOf(probed, violation) ?? []),
-    ...goals.map(({ name }): Witness => ({ kind: "property", name, steps: null })),
+    ...goals.map(({ name }): Witness => ({ kind: "property", name, steps: null, isGoal: true })),
   ];
   return { witnesses: witnesses.filter((one) => isWanted(wanted, one)), isComplete };
 }

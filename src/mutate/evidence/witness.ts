@@ -22,6 +22,8 @@ export type Wanted = Failure | "first" | "all";
 export interface Witness extends Failure {
   /** Null if only a whole search shows the failure, as for a goal or a temporal property. */
   readonly steps: readonly WitnessStep[] | null;
+  /** Set if the mutant only keeps the spec from a goal. */
+  readonly isGoal?: true;
 }
 
 /** The result of a quick search. */

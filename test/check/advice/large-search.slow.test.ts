@@ -78,14 +78,8 @@ function afterSimulation(limit: number): string {
   return stdout.replaceAll(/\s+/g, " ");
 }
 
-test("the search for a repair keeps each budget above 0", { tags: "costly" }, () => {
+test("a simulation says what its failure needs, and how to check a repair", { tags: "costly" }, () => {
   expect(afterSimulation(20)).toMatch(
-    /needs sent=20; .*search exhaustively, with no budget at 0.*: npx dscheck late\.ts --set sent=20 --set asked=1 /,
-  );
-});
-
-test("a repair whose search does not end is checked with diff", { tags: "costly" }, () => {
-  expect(afterSimulation(80)).toMatch(
-    /did not end in a short trial\. To check a repair, make it in a copy, .*: npx dscheck diff late\.ts late-repaired\.ts --repeat w\S+ /,
+    /needs sent=20\. To check a repair, make it in a copy, .*: npx dscheck diff late\.ts late-repaired\.ts .*--repeat w\S+ /,
   );
 });

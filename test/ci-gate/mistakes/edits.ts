@@ -179,6 +179,7 @@ export const HARMLESS: Record<string, SpecEdit> = {
       ["const server =", "const replica ="],
     ],
   },
+  "rename-field": { edit: [[/\bvotes\b(?!")|(?<=")votes(?=",)/g, "granted"]] },
   "rename-argument-of-helper": {
     edit: [[CONFLICT, CONFLICT.replaceAll("other", "second").replaceAll("one", "first")]],
   },

@@ -38,7 +38,10 @@ function afterEdit(edit: SpecEdit): Repository {
 }
 
 test.each(Object.keys(WEAKER))("the edit %s hides a bug, and is weaker", { tags: "costly" }, (name) => {
-  expect(reportOf(afterEdit(WEAKER[name])).verdict).toBe("weaker");
+  const repository = afterEdit(WEAKER[name]);
+  const { verdict, weaker } = reportOf(repository);
+  expect(verdict).toBe("weaker");
+  for (const change of weaker.filter(({ mistake }) => mistake)) expectShown(repository, change);
 });
 
 test.each(Object.keys(HARMLESS))("the harmless edit %s passes", { tags: "costly" }, (name) => {
@@ -55,18 +58,26 @@ const RECORDING = QUEUE.replace(
   .replace("fits(s.get(size))", "fits(s.get(most))");
 const FORGETTING = RECORDING.replace(".record(most, s.get(size) + 1)", "");
 
-test("the report names a lost mistake, and its commands show that the mistake passes", () => {
+/** Runs the commands of a lost mistake: its check must fail in the base, and pass now. */
+function expectShown(repository: Repository, { mistake }: Change): void {
+  const codeOf = (commands: readonly string[]): (number | null)[] =>
+    commands.flatMap((command) => {
+      const [program, ...words] = command.split(" ");
+      if (program === "npx") return dscheck(words.slice(1), repository.directory).code;
+      repository.git(...words);
+      return [];
+    });
+  expect([codeOf(mistake!.baseCommands), codeOf(mistake!.commands)]).toEqual([[1], [0]]);
+}
+
+test("the report names a lost mistake, and its commands show that only the base catches it", () => {
   const repository = changedFrom(RECORDING, FORGETTING, { ...LARGE, deadlock: false, properties: ["Fits"] });
   const { weaker, mutants } = reportOf(repository);
   expect(weaker).toMatchObject([
     { kind: "mistake", name: "queue.ts:10", evidence: expect.stringContaining("Fits") },
   ]);
   expect(mutants).toMatchObject([{ spec: "queue.ts", lost: 1, caught: 0, covered: ["Fits"] }]);
-  const [apply, check, undo] = weaker[0].mistake!.commands.map((command) => command.split(" "));
-  repository.git(...apply.slice(1));
-  expect(repository.read("queue.ts")).toContain(weaker[0].mistake!.after[0]);
-  expect(dscheck(check.slice(2), repository.directory).code).toBe(0);
-  repository.git(...undo.slice(1));
+  expectShown(repository, weaker[0]);
   expect(repository.read("queue.ts")).toBe(FORGETTING);
 });
 
@@ -80,6 +91,7 @@ test("a property that catches nothing any more is weaker, even if another one ca
     "WEAKER changed property Fits in queue.ts. Its code is the same, but it catches none",
   );
   expect(log).toContain("npx dscheck queue.ts --property Fits --no-deadlock");
+  expectShown(repository, reportOf(repository).weaker[0]);
   expect(repository.read("dscheck-report/summary.md")).toMatch(/^ {6}queue\.ts:\d+\n {8}- /m);
 });
 

@@ -37,6 +37,15 @@ test("another field is other code", () => {
   expect(pairsOf("const f = (me) => me.term + 1;", "const f = (me) => me.index + 1;")).toEqual([]);
 });
 
+test("a call that is added to a chain is no partner, even with the same shape", () => {
+  const cells = 'const a = m.cell("a"); const b = m.cell("b");';
+  const [before, after] = ["s.set(a, n)", "s.set(b, n).set(a, n)"].map(
+    (code) => `${cells} const f = (s) => ${code};`,
+  );
+  expect(pairsOf(before, after)).toEqual(["f s = f s.set(b, n)"]);
+  expect(pairsOf(before, before.replace("set(a", "set(b"))).toEqual([]);
+});
+
 test("a copy in a new function is no partner", () => {
   const [f, g] = ["f", "g"].map((name) => `m.action("${name}", (me) => me.term + 1);`);
   expect(pairsOf(f, g + f)).toEqual(["f me.term = f me.term"]);

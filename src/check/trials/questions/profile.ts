@@ -11,6 +11,8 @@ export interface Profile {
   readonly searchValues: ParameterValues;
   /** Whether `--reduce` can check the model's safety. */
   readonly fitsReduce: boolean;
+  /** Whether an `m.ignore` has no test. Only the ordinary search learns one, so `--reduce` may store more than that search. */
+  readonly learnsIgnore: boolean;
 }
 
 export function profileOf({ loaded, parameters: given }: AskedModel): Profile {
@@ -24,5 +26,6 @@ export function profileOf({ loaded, parameters: given }: AskedModel): Profile {
     resizings: resizingsOf(spec, { parameters, model }),
     searchValues: Object.fromEntries(withOtherDefault.map((name) => [name, parameters[name]])),
     fitsReduce: mayReduce(model, { properties: { only: "safety", skipped: [] } }),
+    learnsIgnore: model.learnedNetworks.size > 0,
   };
 }

@@ -20,7 +20,7 @@ import { EXIT, wrongOption } from "../../../system/errors.ts";
 import { interruptible, stopHandlingInterrupts } from "../../../system/interrupt.ts";
 import { packageVersion } from "../../../system/version.ts";
 import { hasScenario } from "./given-scenario.ts";
-import { bugText, repairText, restOfRow, verdictText } from "./repair-text.ts";
+import { bugText, repairText, restOfRow, verdictText, withSizes } from "./repair-text.ts";
 
 /** The limit of each search, unless the user gives one. */
 const SECONDS_MAX = 120;
@@ -87,7 +87,7 @@ export async function repairCommand(
   const notePolicy = notePolicyIn(given);
   const style = { paint: paint(), width: width() };
   const printing: RowListener = {
-    onBug: async (row, sizeParameter) => (json ? undefined : print(bugText(row, sizeParameter, style))),
+    onBug: async (row, table) => (json ? undefined : print(bugText(row, table, style))),
     onRow: async (row) => (json ? undefined : print(restOfRow(row, style))),
   };
   const simulates = given.flags.has("simulate");
@@ -97,7 +97,7 @@ export async function repairCommand(
   const { table, notes } = await load(threads, options)
     .then(async ({ bug, repair }) => {
       const trace = key ?? (await traceOf?.(bug)) ?? null;
-      const pair = { bug: { ...bug, simulates }, repair: { ...repair, hasKnownTrace: trace !== null } };
+      const pair = { bug: { ...bug, simulates, isBug: true as const }, repair };
       return grow(pair, { label, sizeMax, trace }, printing);
     })
     .finally(() => Promise.all(threads.map((thread) => thread.end())));
@@ -138,12 +138,13 @@ function searchOptionsIn(given: Arguments): RawOptions {
 }
 
 async function grow(pair: Pair, { label, sizeMax, trace }: Request, listener: RowListener) {
-  const { size, budgets } = await growableInBoth(pair, label);
+  const growable = await growableInBoth(pair, label);
+  const { size } = growable;
   if (trace === null && size.value > sizeMax!)
     throw wrongOption(
       `--max-nodes ${sizeMax} is below the first model, which has ${size.name}=${size.value}; raise it`,
     );
-  const growth = new Growth(pair, size, budgets, listener);
+  const growth = new Growth(pair, growable, listener);
   const table = await (trace === null ? growth.table(sizeMax!) : growth.tableOfTrace(trace, sizeMax));
   return { table, notes: growth.notes };
 }
@@ -158,23 +159,20 @@ async function growableInBoth({ bug, repair }: Pair, label: string) {
       `${label} needs a repair of ${file}; give a second file, or a parameter as in --set new:fixed=true`,
     );
   const asked = bug.parameters.map(({ name }) => name);
-  const { size, budgets } = await bug.thread.call("growable", asked);
-  if (size === null)
-    throw wrongOption(
-      `${label} has no effect: ${file} has no parameter for its number of nodes; ${label === "--max-nodes" ? "remove the option" : "check the repaired spec itself"}`,
-    );
+  const { size, budgets, ids } = await bug.thread.call("growable", asked);
   if (!size.isFixed && repaired[size.name] !== size.value)
     throw wrongOption(
       `${label} needs ${size.name}=${size.value} in both versions; give the repair this parameter and value`,
     );
-  return { size, budgets: budgets.filter(({ name, value }) => repaired[name] === value) };
+  const isShared = ({ name, value }: { name: string; value: number }): boolean => repaired[name] === value;
+  return { size, budgets: budgets.filter(isShared), ids: ids.filter(isShared) };
 }
 
 function reportOf(table: RepairTable): RepairReport {
   const outcome = repairOutcome(table);
   const exitCode = outcome.repaired === null ? EXIT.stopped : outcome.repaired ? EXIT.ok : EXIT.different;
-  const { sizeParameter, interruptedSize } = table;
-  const message = `interrupted with ${sizeParameter}=${interruptedSize}; no verdict`;
+  const { interruptedSize } = table;
+  const message = `interrupted ${withSizes(table, [interruptedSize!])}; no verdict`;
   const error = interruptedSize === undefined ? null : { code: EXIT.interrupted, message, action: null };
   return {
     dscheck: packageVersion(),

@@ -1,6 +1,6 @@
 /** Formats the result of `--max-nodes`: a row for each model, and the verdict. */
 
-import type { BugRow } from "../../../diff/repair/growth.ts";
+import type { BugRow, SizeOfTable } from "../../../diff/repair/growth.ts";
 import {
   isCounted,
   OF_LOWERING,
@@ -12,7 +12,7 @@ import {
   sizesOf,
 } from "../../../diff/repair/repair-report.ts";
 import { assumedInWords } from "../../../report/assumptions.ts";
-import { columns, hang, listed, plural } from "../../../report/layout.ts";
+import { capital, columns, hang, listed, plural } from "../../../report/layout.ts";
 import { noteLines } from "../../../report/text/notes-text.ts";
 import type { Paint } from "../../../report/text/style.ts";
 import { groups } from "../../../util/maps.ts";
@@ -31,9 +31,11 @@ const SEARCHES: Readonly<Record<RepairSearch, string>> = {
   trace: "replay of a known trace",
 };
 
+const UNDECIDED = "undecided: the bounds cut off the runs that a temporal property needs";
+
 export function repairText(report: RepairReport, style: Style): string {
   return (
-    report.rows.map((row) => bugText(row, report.sizeParameter, style) + restOfRow(row, style)).join("") +
+    report.rows.map((row) => bugText(row, report, style) + restOfRow(row, style)).join("") +
     verdictText(report, style)
   );
 }
@@ -49,11 +51,11 @@ export function verdictText(report: RepairReport, style: Style): string {
 /** Returns the start of a row, which is known before the repair is checked. */
 export function bugText(
   { size, raised, lowered, bug }: BugRow,
-  sizeParameter: string,
+  { sizeParameter, isSizeFixed }: SizeOfTable,
   { paint, width }: Style,
 ): string {
   const heading = [
-    `${sizeParameter}=${size}`,
+    isSizeFixed ? "the given model" : `${sizeParameter}=${size}`,
     ...(lowered === undefined ? [] : [`lowered to ${valuesInWords(lowered)}`]),
     ...(Object.keys(raised).length === 0 ? [] : [`raised to ${valuesInWords(raised)}`]),
   ].join(", ");
@@ -84,7 +86,7 @@ function causeLines({ story, effects }: RepairCause, width: number): string[] {
 }
 
 function bugInWords(bug: RepairCheck): string {
-  if (bug.verdict === "no-progress") return "makes no progress, which is no proof";
+  if (bug.isUndecided) return UNDECIDED;
   if (bug.verdict === "stopped") return bug.search === "walks" ? "nothing found" : "stopped";
   return bug.failure === null ? "does not fail" : failureOf(bug)!;
 }
@@ -93,7 +95,12 @@ function repairInWords({ repair, doubt, unrelated }: RepairRow): string {
   if (repair === null) return "not checked";
   const isSampled = repair.verdict === "stopped" && repair.search === "walks";
   const result =
-    failureOf(repair) ?? (isSampled ? "nothing found, which is no evidence" : VERDICTS[repair.verdict]);
+    failureOf(repair) ??
+    (repair.isUndecided
+      ? UNDECIDED
+      : isSampled
+        ? "nothing found, which is no evidence"
+        : VERDICTS[repair.verdict]);
   const why = unrelated === undefined ? doubt : `${result}; ${unrelated}`;
   const search = repair.search === "trace" ? "trace of the bug" : searchInWords(repair);
   return `${why === null ? result : `not counted: ${why}`} (${search})`;
@@ -108,6 +115,8 @@ function searchInWords({ search, earlierSearch }: RepairCheck): string {
 function failureOf({ verdict, failure, unreached }: RepairCheck): string | null {
   if (unreached !== undefined) return `did not reach ${listed(unreached)}`;
   if (failure === null) return null;
+  if (verdict === "no-progress")
+    return `no progress towards ${failure.name} after ${plural(failure.steps, "step")}`;
   return `${verdict === "deadlock" ? "deadlock" : `${failure.name} fails`} in ${plural(failure.steps, "step")}`;
 }
 
@@ -115,17 +124,21 @@ function sizesInWords({ sizeParameter }: RepairReport, sizes: readonly number[])
   return `${sizeParameter}=${listed(sizes.map(String))}`;
 }
 
+export function withSizes({ sizeParameter, isSizeFixed }: SizeOfTable, sizes: readonly number[]): string {
+  return isSizeFixed ? "with the given ids" : `with ${sizeParameter}=${listed(sizes.map(String))}`;
+}
+
 function verdictOf(report: RepairReport): string {
   const { repaired, rows, countedSizes, uncountedSizes, interruptedSize } = report;
   if (repaired === false)
-    return `NOT REPAIRED: the repair fails too, with ${sizesInWords(report, [rows.at(-1)!.size])}.`;
-  const shown = `${sizesInWords(report, countedSizes)}, the repair holds in a model in which the bug fails.`;
-  if (repaired) return `REPAIRED: with ${shown}`;
+    return `NOT REPAIRED: the repair fails too, ${withSizes(report, [rows.at(-1)!.size])}.`;
+  const shown = `${withSizes(report, countedSizes)}, the repair holds in a model in which the bug fails.`;
+  if (repaired) return `REPAIRED: ${shown}`;
   const open =
     interruptedSize !== undefined
-      ? `INTERRUPTED: the check with ${sizesInWords(report, [interruptedSize])} did not finish.`
-      : `UNDECIDED: there is no evidence for the repair with ${sizesInWords(report, uncountedSizes)}.`;
-  return countedSizes.length === 0 ? open : `${open} With ${shown}`;
+      ? `INTERRUPTED: the check ${withSizes(report, [interruptedSize])} did not finish.`
+      : `UNDECIDED: there is no evidence for the repair ${withSizes(report, uncountedSizes)}.`;
+  return countedSizes.length === 0 ? open : `${open} ${capital(shown)}`;
 }
 
 function caveatsOf(report: RepairReport): string[] {
@@ -164,23 +177,29 @@ function caveatsOf(report: RepairReport): string[] {
     texts.push(
       `A parameter that differs between the versions is read by ${listed(switched)}. Make sure that the repair does not just check less.`,
     );
-  if (repaired === null && rows.some(({ repair }) => repair?.verdict === "stopped"))
-    texts.push(
-      "To finish a stopped search, run its command, which has no limit on time or states. If it does not end, only --simulate can test the repair at that size.",
-    );
-  if (repaired === null && rows.some(({ bug }) => bug.verdict === "stopped"))
+  if (repaired === null && rows.some(({ repair }) => hasMetLimit(repair)))
+    texts.push("To finish a stopped search, run its command, which has no limit on time or states.");
+  if (repaired === null && rows.some(({ bug, repair }) => (repair ?? bug).isUndecided))
+    texts.push("To see why a property is undecided, run the command of its row.");
+  if (repaired === null && rows.some(({ bug }) => hasMetLimit(bug)))
     texts.push("To look further for the bug, raise the limit on time or states, or give higher budgets.");
   if (refusedSizes.length > 0) texts.push(`The spec does not accept ${sizesInWords(report, refusedSizes)}.`);
   texts.push(...notCheckedInWords(report), ...assumedInWords(inCounted((row) => row.repair!.assumed)));
   return texts;
 }
 
+function hasMetLimit(check: RepairCheck | null): boolean {
+  return check?.verdict === "stopped" && !check.isUndecided;
+}
+
 /** A pass in a lowered model says nothing about the given one, which has the first row. */
-function loweringInWords({ rows, sizeParameter }: RepairReport): string[] {
+function loweringInWords({ rows, sizeParameter, isSizeFixed }: RepairReport): string[] {
   const counted = rows.filter(isCounted);
   const isGiven = ({ size, lowered }: RepairRow): boolean => size >= rows[0].size && lowered === undefined;
   if (counted.length === 0 || counted.some(isGiven)) return [];
-  const models = counted.map(({ size, lowered }) => valuesInWords({ [sizeParameter]: size, ...lowered }));
+  const models = counted.map(({ size, lowered, raised }) =>
+    valuesInWords({ ...(!isSizeFixed && { [sizeParameter]: size }), ...lowered, ...raised }),
+  );
   return [
     `The evidence comes from a LOWERED model, with ${models.join("; and with ")}. No complete search covers the given model.`,
   ];
@@ -194,7 +213,7 @@ function notCheckedInWords(report: RepairReport): string[] {
   ];
   const partial = report.rows.filter((row) => isCounted(row) && namesOf(row).length > 0);
   return groups(partial, (row) => namesOf(row).join()).map((same) => {
-    const sizes = sizesInWords(report, sizesOf(same));
-    return `NOT CHECKED by a full search with ${sizes}: ${listed(namesOf(same[0]))}.`;
+    const sizes = withSizes(report, sizesOf(same));
+    return `NOT CHECKED by a full search ${sizes}: ${listed(namesOf(same[0]))}.`;
   });
 }
