@@ -112,11 +112,12 @@ function afterPaths({ paths, history, asked, givenUp }: Plan, objection: Objecti
   if (objection.reason === "asymmetric-instance" && paths.allowsSymmetry)
     return { symmetry: false, paths: { ...paths, allowsSymmetry: false, solved: [], counts: null } };
   const progress = "progress" in objection ? objection.progress : null;
+  const advice = objection.reason === "unfit-paths" && objection.advice;
   const hasNextTurn = objection.reason === "long-paths" && history.length < REFINEMENTS_MAX;
   return {
     method: "sets",
     symmetry: asked.symmetry && givenUp.symmetry === undefined,
-    paths: { ...paths, ...progress, setsMin: hasNextTurn ? paths.setsMin : null },
+    paths: { ...paths, ...progress, ...(advice && { advice }), setsMin: hasNextTurn ? paths.setsMin : null },
   };
 }
 

@@ -43,8 +43,8 @@ type AboutPaths =
   | { readonly reason: "long-paths"; readonly progress: PathsProgress | null }
   /** A single instance of an action or property is not symmetric, as the search by paths needs it for symmetry. */
   | { readonly reason: "asymmetric-instance" }
-  /** The spec breaks a condition of the search by paths, or has paths without a real trace. */
-  | { readonly reason: "unfit-paths"; readonly progress: PathsProgress | null };
+  /** The spec breaks a condition of the search by paths, or has paths without a real trace. `advice` says that to the user. */
+  | { readonly reason: "unfit-paths"; readonly progress: PathsProgress | null; readonly advice?: string };
 
 /** The other objections of `--reduce`. */
 export interface AboutSets {

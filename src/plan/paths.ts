@@ -34,6 +34,8 @@ export interface PlanOfPaths extends PathsTurn {
   readonly solved: PathsProgress["solved"];
   /** Null until the search by paths has solved or refused a case. */
   readonly counts: PathCounts | null;
+  /** Set after the objection "unfit-paths". */
+  readonly advice?: string;
 }
 
 /** A search of sets below this size ends within a second or two. */

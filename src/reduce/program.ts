@@ -94,10 +94,12 @@ export class ReducedProgram {
     control[REDUCE.hasRounds] = Number(definition !== null);
     const watched = this.#plan.givenUp.rounds?.property === undefined ? definition : model.roundsDefinition;
     const growth = new Growth(model, options, relaxation !== null);
+    const slowness = new Slowness(engine, reporter.growing, growth);
     this.#watchers = {
-      onSize: method === "sets" ? watchForPaths(this.#context) : () => {},
+      onSize:
+        method === "sets" ? watchForPaths(this.#context, (advice) => slowness.noteUnfit(advice)) : () => {},
       growth,
-      slowness: new Slowness(engine, reporter.growing, growth),
+      slowness,
       propertyReads: watched && new PropertyReads(engine, watched),
     };
   }

@@ -2,8 +2,10 @@
 import type { Engine } from "../../engine/engine.ts";
 import type { Check } from "../../engine/properties/check.ts";
 import { REDUCE } from "../../search/methods/reduce-control.ts";
+import { keptNetworks } from "../checks/kept-messages.ts";
 import { AuditedLoops } from "./audited-loops.ts";
 import type { Growth } from "./growth.ts";
+import { atPlace } from "./place.ts";
 
 /** Work is counted in visits of a memoized answer. A call of the spec costs about this many. */
 const EVALUATION_WORK = 200;
@@ -12,8 +14,8 @@ const EVALUATION_WORK = 200;
 const WORK_MIN = 2_000_000;
 const BOX_WORK = 2000;
 
-/** An all-to-all protocol with fewer boxes ends within seconds. */
-const ALL_TO_ALL_BOXES_MIN = 5000;
+/** A search with fewer boxes ends within seconds. */
+const BOXES_MIN = 5000;
 
 /** The explanation is renewed after this much work. */
 const INTERVAL_WORK = 200_000;
@@ -28,6 +30,7 @@ export class Slowness {
   #boxCount = 0;
   #workLeft = INTERVAL_WORK;
   #reported = "";
+  #unfit: readonly string[] = [];
 
   /** `report` gets each new explanation, and "" if the last one no longer applies. */
   constructor(engine: Engine, report: (explanation: string) => void, growth: Growth | null = null) {
@@ -42,6 +45,12 @@ export class Slowness {
   noteComplete(): void {
     if (!this.#growth?.explain().length) return;
     this.#growth = null;
+    this.#renew();
+  }
+
+  /** `advice` says why a faster method does not fit. */
+  noteUnfit(advice: string): void {
+    this.#unfit = [advice];
     this.#renew();
   }
 
@@ -73,6 +82,8 @@ export class Slowness {
       ...this.#loops.explain(),
       ...this.#ofProperties(),
       ...this.#ofBroadcasts(),
+      ...this.#ofKeptMessages(),
+      ...this.#unfit,
     ].join(" ");
     if (explanation !== this.#reported) this.#report(explanation);
     this.#reported = explanation;
@@ -88,10 +99,19 @@ export class Slowness {
     ];
   }
 
+  #ofKeptMessages(): string[] {
+    const { model } = this.#engine;
+    const kept = model.variables.find(({ name }) => keptNetworks(model).includes(name));
+    if (kept === undefined || this.#boxCount < BOXES_MIN) return [];
+    return [
+      `--reduce keeps all messages of ${kept.name}${atPlace(kept.place)}, because its m.ignore has no test. Write the test, or check without --reduce, which learns it.`,
+    ];
+  }
+
   #ofBroadcasts(): string[] {
     const { memory, model } = this.#engine;
     const relay = memory.control[REDUCE.relay];
-    if (relay === 0 || this.#boxCount < ALL_TO_ALL_BOXES_MIN) return [];
+    if (relay === 0 || this.#boxCount < BOXES_MIN) return [];
     // Inferred rounds gain far more than such a protocol loses.
     if (model.roundsDefinition?.isInferred) return [];
     return [

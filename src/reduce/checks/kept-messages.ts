@@ -30,7 +30,7 @@ export function expectNoIgnore(model: Model, because: string): void {
 }
 
 /** Returns the names of the networks on which only the ordinary search drops messages. */
-function keptNetworks({ ignoreOff }: Model): string[] {
+export function keptNetworks({ ignoreOff }: Model): string[] {
   return ignoreOff.filter(({ because }) => because === BECAUSE).map(({ network }) => network);
 }
 

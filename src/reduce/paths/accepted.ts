@@ -2,18 +2,22 @@
  * The declarations that the search by paths accepts. Each table lists every member of a type, so the compiler demands a
  * decision about a new feature or option. The conditions that only an evaluation can show are tested where they are used.
  */
+import type { SourceLocation } from "../../spec/call-site.ts";
 import type { Declarations } from "../../spec/model/declarations.ts";
 import { type ActionDefinition, isTemporal, type PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { PropertySelection } from "../../spec/selection.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
+import { Unfit } from "./obstacles.ts";
+import { WITHOUT_OUTAGES } from "./outages.ts";
 
 /** Either the search accepts every value of a member, or the member must be empty, because it stands for this feature. */
-type Row = typeof ACCEPTED | { readonly refuses: string };
+type Row = typeof ACCEPTED | { readonly refuses: string; readonly remedy?: string };
 const ACCEPTED = "accepted";
 
 /** Only a step property has `sees`, and only for its actions are there `seenArguments` and `stutteringRules`. */
-const SEES = { refuses: "the option sees" };
+const SEES = { refuses: "the option sees", remedy: "Skip the property that has it" };
+const MONITOR = { refuses: "m.linearizable", remedy: "State the guarantee as an invariant" };
 const TLA = { refuses: "a construct of TLA+" };
 
 const OF_MODEL: Readonly<Record<keyof Declarations, Row>> = {
@@ -63,12 +67,13 @@ const OF_MODEL: Readonly<Record<keyof Declarations, Row>> = {
   naming: ACCEPTED,
   declared: ACCEPTED,
   lookahead: ACCEPTED,
-  monitors: { refuses: "m.linearizable" },
-  isBuiltInMonitor: { refuses: "m.linearizable" },
-  givenSteps: { refuses: "m.startAfter" },
+  monitors: MONITOR,
+  isBuiltInMonitor: MONITOR,
+  givenSteps: { refuses: "m.startAfter", remedy: "Give the initial values directly" },
   driverHooks: { refuses: "a real library" },
   frontEnd: TLA,
-  outages: { refuses: "crashes, pauses or partitions" },
+  // outages.ts has the conditions.
+  outages: ACCEPTED,
 };
 
 const OF_ACTION: Readonly<Record<keyof ActionDefinition, Row>> = {
@@ -92,7 +97,7 @@ const OF_ACTION: Readonly<Record<keyof ActionDefinition, Row>> = {
   members: { refuses: "a split variable" },
   seenArguments: SEES,
   isHindered: ACCEPTED,
-  withoutFaults: { refuses: "a fault that stops a node or cuts a link" },
+  withoutFaults: ACCEPTED,
 };
 
 const OF_PROPERTY: Readonly<Record<keyof PropertyDefinition, Row>> = {
@@ -135,25 +140,35 @@ const STEP_PROPERTIES_MAX = 31;
 const FAULTS: readonly ActionDefinition["fault"][] = ["restart", "amnesia", "loss", "duplication"];
 
 /** Returns why the declarations of a model rule the search by paths out, or null. */
-export function whyNoPaths(model: Model, selected: PropertySelection): string | null {
+export function whyNoPaths(model: Model, selected: PropertySelection): Unfit | null {
   const checked = model.checkedProperties(selected);
-  const feature = [
-    refusedIn(model, OF_MODEL),
-    ...model.actions.map((action) => refusedIn(action, OF_ACTION) ?? refusedFault(action)),
-    ...checked.map((property) => (isTemporal(property.kind) ? null : refusedIn(property, OF_PROPERTY))),
-    ...model.variables.map(refusedVariable),
-  ].find((found) => found !== null);
-  if (feature !== undefined) return `the spec has ${feature}`;
   const stepCount = checked.filter(({ kind }) => kind === "step").length;
-  return stepCount > STEP_PROPERTIES_MAX ? `the spec has over ${STEP_PROPERTIES_MAX} step properties` : null;
+  const refusals = [
+    refusedIn(model, OF_MODEL, [...model.monitors][0]?.place),
+    refusedOutages(model),
+    ...model.actions.map(
+      (action) => refusedIn(action, OF_ACTION, action.location) ?? refusedFault(action, model),
+    ),
+    ...checked.map((one) => (isTemporal(one.kind) ? null : refusedIn(one, OF_PROPERTY, one.location))),
+    ...model.variables.map(refusedVariable),
+    stepCount > STEP_PROPERTIES_MAX
+      ? refusal(`over ${STEP_PROPERTIES_MAX} step properties`, "Skip some")
+      : null,
+  ];
+  return refusals.find((found) => found !== null) ?? null;
+}
+
+function refusal(feature: string, remedy?: string, location?: SourceLocation | null): Unfit {
+  return new Unfit(`the spec has ${feature}`, remedy, location);
 }
 
 function refusedIn<Declared extends object>(
   declared: Declared,
   rows: Readonly<Partial<Record<keyof Declared, Row>>>,
-): string | null {
+  location: SourceLocation | null | undefined,
+): Unfit | null {
   for (const [member, row] of Object.entries(rows) as [keyof Declared, Row][])
-    if (row !== ACCEPTED && !isEmpty(declared[member])) return row.refuses;
+    if (row !== ACCEPTED && !isEmpty(declared[member])) return refusal(row.refuses, row.remedy, location);
   return null;
 }
 
@@ -162,10 +177,26 @@ function isEmpty(value: unknown): boolean {
   return Array.isArray(value) ? value.length === 0 : value === null || value === undefined;
 }
 
-function refusedFault({ isStandardFault, fault, name }: ActionDefinition): string | null {
-  return isStandardFault && !FAULTS.includes(fault) ? `the fault ${name}` : null;
+function refusedOutages(model: Model): Unfit | null {
+  const { outages, actions } = model;
+  if (outages?.areNamedIn(model))
+    return refusal("a step property for a crash, a pause or a partition", WITHOUT_OUTAGES);
+  const hinders = outages === null && actions.some(({ withoutFaults }) => withoutFaults !== undefined);
+  return hinders
+    ? refusal("a fault that stops a node or cuts a link", "Check that fault in a smaller size")
+    : null;
 }
 
-function refusedVariable({ role, takesEvents, name }: StateVariable): string | null {
-  return takesEvents && role !== "history" ? `an m.change of ${name}` : null;
+function refusedFault(
+  { isStandardFault, fault, name, ordinal }: ActionDefinition,
+  { outages }: Model,
+): Unfit | null {
+  const isAccepted = !isStandardFault || FAULTS.includes(fault) || outages?.actions.includes(ordinal);
+  return isAccepted ? null : refusal(`the fault ${name}`, "Check that fault in a smaller size");
+}
+
+function refusedVariable({ role, takesEvents, name, place }: StateVariable): Unfit | null {
+  return takesEvents && role !== "history"
+    ? refusal(`an m.change of ${name}`, "Use s.update instead", place)
+    : null;
 }

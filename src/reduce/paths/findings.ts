@@ -37,6 +37,13 @@ export function enterFindings(
         control[BFS.boundsHit] |= transitions.bitOfBudget[budget.ordinal];
     }
   }
+  // Each outage can begin and end in the initial state. Its budget counts as reached, because it might be.
+  for (const action of model.outages?.actions ?? []) {
+    stats.fill(1, STATS.first + 2 * action, STATS.first + 2 * action + 2);
+    transitions.refused.note(action, [true], 0);
+  }
+  for (const { ordinal } of model.outages?.variables ?? [])
+    control[BFS.boundsHit] |= transitions.bitOfBudget[ordinal];
   for (const check of checks.all) if (check.kind === "constraint") findings.noteFound(check, FOUND.false);
   for (const solved of agenda.solved) {
     control[BFS.boundsHit] |= solved.limitsHit;
@@ -58,6 +65,18 @@ export function undecidedTransport({ agenda, solver }: PathsSearch): string | nu
       messagesOn(network, agenda.solved).length > 0
     );
   });
+  return undecided?.name ?? null;
+}
+
+/** Returns the name of an action that may be enabled only during an outage. */
+export function undecidedIdleAction({ agenda, solver }: PathsSearch): string | null {
+  const idle = agenda.solved.flatMap(({ idleActions }) => idleActions);
+  const undecided = solver.questions.find(
+    (question) =>
+      question.about === "enabled" &&
+      idle.includes(question.action) &&
+      !agenda.settled.includes(question.name),
+  );
   return undecided?.name ?? null;
 }
 

@@ -28,12 +28,14 @@ import { obstacleIn } from "./cases/case-solver.ts";
 import { pathOf } from "./confirm/real-model.ts";
 import {
   enterFindings,
+  undecidedIdleAction,
   undecidedStepProperty,
   undecidedTransport,
   warningsOf,
   whyNeverOf,
 } from "./findings.ts";
-import { Stopped, Unfit } from "./obstacles.ts";
+import { adviceOn, Stopped } from "./obstacles.ts";
+import { expectErasable, withoutOutages } from "./outages.ts";
 import { PathsSearch } from "./search.ts";
 
 export interface PathsSetup extends WorkerSetup {
@@ -72,7 +74,7 @@ export class PathsProgram {
   run(): void {
     const held = new Map<string, Observation>();
     const holder = { known: new Set<string>(), hold: (key: string, one: Observation) => held.set(key, one) };
-    holdingObservations(holder, () => this.#searchCases());
+    holdingObservations(holder, () => withoutOutages(this.#context.engine.model, () => this.#searchCases()));
     if (this.#isFirst) this.#conclude();
     if (this.#isFirst || typeof this.#search?.agenda.ending === "string")
       for (const [key, one] of held) observe(key, one);
@@ -89,8 +91,8 @@ export class PathsProgram {
     // The outcomes expect a level. It stays empty.
     control[CONTROL.levelCount] = 1;
     try {
-      const because = whyNoPaths(engine.model, options.properties);
-      if (because !== null) throw new Unfit(because);
+      const unfit = whyNoPaths(engine.model, options.properties);
+      if (unfit !== null) throw unfit;
       const search = new PathsSearch(
         this.#context,
         this.#board,
@@ -99,8 +101,9 @@ export class PathsProgram {
       this.#search = search;
       search.run(() => this.#showProgress(search));
       if (typeof search.agenda.ending === "string") search.solver.subject.evaluator.finishAudit();
+      expectErasable(engine.model);
     } catch (error) {
-      if (!(error instanceof Stopped)) throw this.#objection(obstacleIn(error));
+      if (!(error instanceof Stopped)) throw this.#objection(obstacleIn(error, engine.model));
     }
   }
 
@@ -112,7 +115,13 @@ export class PathsProgram {
   }
 
   /** An objection reports no violation, so a search that has found one must claim nothing. */
-  #objection({ because, isFinal, isLimit, isOfSymmetry }: UnsolvedCase): ObjectionError {
+  #objection({
+    because,
+    advice = adviceOn(because),
+    isFinal,
+    isLimit,
+    isOfSymmetry,
+  }: UnsolvedCase): ObjectionError {
     // `arrange` gives only one order of the ids. A search without symmetry would not test that this order stands for all.
     if (isOfSymmetry && this.#context.engine.model.arrangedSets.size === 0)
       return new ObjectionError({ reason: "asymmetric-instance", because });
@@ -122,7 +131,11 @@ export class PathsProgram {
       solved: isFinal ? [] : search.agenda.solved,
       counts: { ...search.counts, ...(!hasClaim && { completeSpends: -1 }) },
     };
-    return new ObjectionError({ reason: isFinal ? "unfit-paths" : "long-paths", because, progress });
+    return new ObjectionError(
+      isFinal
+        ? { reason: "unfit-paths", because, progress, advice }
+        : { reason: "long-paths", because, progress },
+    );
   }
 
   /** Builds the traces, and reports the outcomes. */
@@ -156,8 +169,8 @@ export class PathsProgram {
     if (ending === "violated" && expectedFailure !== undefined && violations[0].name !== expectedFailure)
       return `it has found a failure of ${violations[0].name}, and not of ${expectedFailure}`;
     if (ending !== "complete") return null;
-    const transport = undecidedTransport(search);
-    if (transport !== null) return `no walk has shown ${transport}`;
+    const action = undecidedTransport(search) ?? undecidedIdleAction(search);
+    if (action !== null) return `no walk has shown ${action}`;
     const property = undecidedStepProperty(search);
     return property && `no walk has shown a change to which ${property} applies`;
   }

@@ -55,6 +55,9 @@ export class Subject {
   expectExactBudget(index: number): void {
     const budget = this.#budgets[index];
     if (this.#spentByNetworks.includes(budget))
-      throw new Unfit(`the spec reads the budget ${budget.name}, which a network spends`);
+      throw new Unfit(
+        `the spec reads the budget ${budget.name}, which a network spends`,
+        "Check that fault in a smaller size",
+      );
   }
 }

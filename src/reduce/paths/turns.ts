@@ -31,12 +31,17 @@ const SHARE = 0.25;
 /** A lower `--max-states` marks a trial, or a search that is meant to be short. */
 const STATES_MIN = 20_000;
 
-/** Returns a function for `Watchers.onSize`. */
-export function watchForPaths(context: WorkerContext): (setCount: number, level: number) => void {
+/** Returns a function for `Watchers.onSize`. `advise` learns why the search by paths does not fit, if it would get a turn. */
+export function watchForPaths(
+  context: WorkerContext,
+  advise: (advice: string) => void,
+): (setCount: number, level: number) => void {
   const { engine, options, stats } = context;
   const { paths } = options.plan;
+  if (paths.advice !== undefined) advise(paths.advice);
   if (paths.setsMin === null || !mayUsePaths(context)) return () => {};
   const forecast = new Forecast((isEnough) => sampleBranching(context, isEnough));
+  const unfit = whyNoPaths(engine.model, options.properties);
   let setsMin = paths.setsMin;
   return (stored, level) => {
     if (stored < setsMin) return;
@@ -45,6 +50,7 @@ export function watchForPaths(context: WorkerContext): (setCount: number, level:
     const size = { stored, expanded: stats[STATS.expanded], level };
     // The sample takes time, so the growth alone must justify a turn first.
     if (turnAfter(paths, stored, setsByGrowth(size)) === null) return;
+    if (unfit !== null) return advise(unfit.advice);
     const turn = turnAfter(paths, stored, forecast.finalSets(size));
     if (turn === null) return;
     throw new ObjectionError({
@@ -58,8 +64,7 @@ export function watchForPaths(context: WorkerContext): (setCount: number, level:
 function mayUsePaths({ engine: { model }, options }: WorkerContext): boolean {
   if ((options.statesMax ?? Number.POSITIVE_INFINITY) < STATES_MIN) return false;
   // The ordinary search may still take over, and would check a temporal property.
-  if (model.checkedProperties(options.properties).some(({ kind }) => isTemporal(kind))) return false;
-  return whyNoPaths(model, options.properties) === null;
+  return !model.checkedProperties(options.properties).some(({ kind }) => isTemporal(kind));
 }
 
 /** Returns null if the share leaves the search by paths less further work than it costs to give way. */

@@ -17,6 +17,7 @@ import type { FoundViolation } from "../paths/cases/case.ts";
 import { obstacleIn } from "../paths/cases/case-solver.ts";
 import { pathOf } from "../paths/confirm/real-model.ts";
 import { Stopped } from "../paths/obstacles.ts";
+import { withoutOutages } from "../paths/outages.ts";
 import { PathsSearch } from "../paths/search.ts";
 
 /** The units of paths/work.ts for all limits together. They take about ten seconds. */
@@ -37,7 +38,7 @@ export class BoundedPaths {
 
   /** Returns the path to a further failure that the system looks for, or null. */
   failureIn(system: ModelSystem): Path<Ids> | null {
-    this.#violations ??= this.#search();
+    this.#violations ??= withoutOutages(this.#context.engine.model, () => this.#search());
     for (let next = this.#violations.shift(); next !== undefined; next = this.#violations.shift()) {
       const path = pathOf(system, next.start, next.route);
       if (path.failure !== null) return path;
@@ -79,7 +80,7 @@ export class BoundedPaths {
         : search.agenda;
     } catch (error) {
       if (error instanceof Stopped) return null;
-      return obstacleIn(error).isOfSymmetry ? this.#withoutSymmetry(workMax) : null;
+      return obstacleIn(error, engine.model).isOfSymmetry ? this.#withoutSymmetry(workMax) : null;
     }
   }
 

@@ -16,7 +16,7 @@ export function withoutOutages<Search extends { readonly space: BoxSpace }>(
   search: () => Search,
 ): Search {
   const { outages } = model;
-  if (outages === null || namesOutage(model, outages)) return search();
+  if (outages === null || outages.areNamedIn(model)) return search();
   const erasure: Erasure = { objection: null, idleActions: new Set() };
   return outages.erasure.during(erasure, () => {
     const found = search();
@@ -47,12 +47,6 @@ export function expectStepsWithoutOutage(space: BoxSpace): void {
       throw breaksRounds(
         `action ${actions[action].name} is enabled only during a crash, a pause or a partition`,
       );
-}
-
-/** Whether `m.startAfter` or the option `only` of a step property needs the steps of an outage. */
-function namesOutage({ actions, givenSteps, properties }: Model, outages: Outages): boolean {
-  const named = [...givenSteps, ...properties.flatMap(({ only }) => only ?? [])];
-  return outages.actions.some((action) => named.some((text) => text.includes(actions[action].name)));
 }
 
 /** Each outage can begin and end in the initial state. Its budget counts as reached, because it might be. */

@@ -132,8 +132,7 @@ export function declareFaults(model: Declarations): void {
   for (const [at, action] of model.actions.entries())
     if (at < own) model.actions[at] = unlessDisabled(action, environment);
   // A single node has no partition, so the actions of that fault must be reported as never enabled.
-  const hasRounds = model.roundsDefinition !== null || model.hasUnlimitedParameter;
-  if (hasRounds && environment.damaged === null && nodes.size > 1) makeErasable(model, outages);
+  if (environment.damaged === null && nodes.size > 1) makeErasable(model, outages);
 }
 
 /** An action of the spec that no fault disables stays unwrapped. If it asks about an outage, it reads the cell. */

@@ -1,14 +1,14 @@
 /**
- * Erases outages for a search with `m.rounds`. An outage is a crash, a pause or a partition. If outages only disable
+ * Erases outages for a search with `m.rounds` or by paths. An outage is a crash, a pause or a partition. If outages only disable
  * steps, a behaviour without its outages is still a behaviour, and has the same records and histories.
  *
  * An action may ask about outages, so that condition needs a test. While outages are erased, none begins, and each
  * evaluation of an action is repeated with all other answers to its questions. A repetition may only have outcomes of the
  * first evaluation, or idle outcomes, which at most spend fault budgets. The answers need not fit a reachable state, so
- * the test can fail without need. reduce/rounds/outages.ts has the remaining conditions.
+ * the test can fail without need. Each search has the remaining conditions in its own outages.ts.
  */
 import { is } from "immutable";
-import type { ActionDefinition } from "../model/definitions.ts";
+import type { ActionDefinition, PropertyDefinition } from "../model/definitions.ts";
 import { Scoped } from "../scoped.ts";
 import type { Operation } from "../state/made.ts";
 import { areSameOperations } from "../state/operations.ts";
@@ -30,6 +30,12 @@ export interface Erasure {
   readonly idleActions: Set<number>;
 }
 
+interface Naming {
+  readonly actions: readonly ActionDefinition[];
+  readonly givenSteps: readonly string[];
+  readonly properties: readonly PropertyDefinition[];
+}
+
 export class Outages {
   /** The budgets of the outages, and the cells that hold the current ones. */
   readonly variables: StateVariable[] = [];
@@ -46,6 +52,12 @@ export class Outages {
   /** Whether a variable currently lacks values that it has with outages. */
   hides(variable: StateVariable): boolean {
     return this.erasure.value !== null && (variable.fault || this.variables.includes(variable));
+  }
+
+  /** Whether `m.startAfter` or the option `only` of a step property needs the steps of an outage. */
+  areNamedIn({ actions, givenSteps, properties }: Naming): boolean {
+    const named = [...givenSteps, ...properties.flatMap(({ only }) => only ?? [])];
+    return this.actions.some((action) => named.some((text) => text.includes(actions[action].name)));
   }
 
   /** Wraps an action, so that it follows `erasure`. */

@@ -55,18 +55,11 @@ describe("features", () => {
       m.action("Write", { i: nodes }, (s, { i }) => s.set(disk, i, 1));
       m.faults(nodes, { [fault]: 1 });
     };
-  const outages = ["crash", "pause", "partition", "isolation", "oneWayPartition", "detectedCorruption"];
-  const outage = "the spec has a fault that stops a node or cuts a link";
   testEach([
-    ...outages.map((fault): Refusal => [fault, outage, withFault(fault)]),
     [
-      "a crash in a spec with rounds",
-      "the spec has crashes, pauses or partitions",
-      (m, declared) => {
-        const net = m.network("bag", declared.nodes, { kind: "bag" });
-        m.rounds(declared.at, net, { of: (at) => at, ofMessage: () => 1 });
-        withFault("crash")(m, declared);
-      },
+      "detectedCorruption",
+      "the spec has a fault that stops a node or cuts a link",
+      withFault("detectedCorruption"),
     ],
     ["corruption", "the spec has the fault CopyDisk", withFault("corruption")],
     ["disconnect", "the spec has the fault Disconnect", withFault("disconnect")],

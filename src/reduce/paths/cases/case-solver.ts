@@ -1,9 +1,11 @@
 /** One worker's means to solve cases. A result depends only on its job, and not on the cases that the worker has solved before. */
+
 import { dismissSpecError } from "../../../engine/evaluation/evaluate-spec.ts";
 import { CapacityError } from "../../../engine/parts/capacity-error.ts";
 import { initialStates } from "../../../search/bfs/initial-states.ts";
 import type { WorkerContext } from "../../../search/context.ts";
 import { SpecError } from "../../../spec/errors.ts";
+import type { Model } from "../../../spec/model/model.ts";
 import { noInitialState } from "../../../spec/model/wording.ts";
 import { cached } from "../../../util/maps.ts";
 import { Abstraction } from "../abstraction.ts";
@@ -15,6 +17,7 @@ import type { Message } from "../local/calls.ts";
 import { Evaluator } from "../local/evaluator.ts";
 import { type Precision, Refinement } from "../local/fields.ts";
 import { NotEquivariant, TooMuchWork, Unfit } from "../obstacles.ts";
+import { expectErasable, expectNoOutage, whyNotErasable } from "../outages.ts";
 import { type Question, questionsOf } from "../questions.ts";
 import { Subject } from "../subject.ts";
 import { CaseSymmetry } from "../symmetry/cases.ts";
@@ -52,6 +55,7 @@ export class CaseSolver {
     evaluator.during(() => audit.checkInitialStates(starts));
     if (starts.length === 0) throw noInitialState(engine.model);
     if (starts.length > STARTS_MAX) throw new Unfit(`the spec has over ${STARTS_MAX} initial states`);
+    for (const start of starts) expectNoOutage(engine, start);
     this.questions = questionsOf(engine);
     this.#real = new RealModel(context, []);
     if (this.#real.system.starts.length < starts.length)
@@ -68,10 +72,12 @@ export class CaseSolver {
     const evaluations = new Work(job.workMax, this.#mustStop);
     if (job.index === 0) evaluator.onEvaluation = () => evaluations.add(COST.evaluation);
     try {
-      return this.#solveRefining(job, new Work(job.workMax, this.#mustStop));
+      const solved = this.#solveRefining(job, new Work(job.workMax, this.#mustStop));
+      expectErasable(this.#context.engine.model);
+      return solved;
     } catch (error) {
       if (error instanceof TooMuchWork) return { because: "one case is too large", isFinal: false };
-      return obstacleIn(error);
+      return obstacleIn(error, this.#context.engine.model);
     } finally {
       evaluator.onEvaluation = null;
     }
@@ -117,6 +123,7 @@ export class CaseSolver {
       limitsHit: facts.limitsHit,
       ofActions: [...facts.ofActions],
       limitsOfActions: [...facts.limitsOfActions],
+      idleActions: [...(this.#context.engine.model.outages?.erasure.value?.idleActions ?? [])],
       messages: this.#newKindsOfMessage(inquiry.graph),
     };
   }
@@ -156,10 +163,13 @@ export class CaseSolver {
  * Returns why an error rules the method out, and throws any other error. The spec also gets states that no behaviour has, so
  * only another method can blame it for an error.
  */
-export function obstacleIn(error: unknown): UnsolvedCase {
+export function obstacleIn(thrown: unknown, model: Model): UnsolvedCase {
+  const because = reasonOf(thrown);
+  const error = whyNotErasable(model) ?? thrown;
   return {
-    because: reasonOf(error),
+    because: error instanceof Unfit ? error.message : because,
     isFinal: true,
+    ...(error instanceof Unfit && { advice: error.advice }),
     ...(error instanceof NotEquivariant && { isOfSymmetry: true }),
   };
 }

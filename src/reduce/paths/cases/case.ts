@@ -63,6 +63,8 @@ export interface SolvedCase {
   readonly limitsHit: number;
   readonly ofActions: readonly number[];
   readonly limitsOfActions: readonly number[];
+  /** The actions that have had an idle outcome during an outage, in this case or an earlier one of the same worker. */
+  readonly idleActions: readonly number[];
   /** One message of each kind, as its network's ordinal and its encoding in hex. */
   readonly messages: readonly (readonly [network: number, encoded: string])[];
 }
@@ -71,6 +73,8 @@ export interface SolvedCase {
 export interface UnsolvedCase {
   readonly because: string;
   readonly isFinal: boolean;
+  /** The sentences for the user, if they say more than `because`. */
+  readonly advice?: string;
   /** Set if the search has only met a limit of the user. Any other final reason may put the solved cases in doubt too. */
   readonly isLimit?: true;
   /** Set if the reason concerns only the symmetry (symmetry/equivariance.ts). */

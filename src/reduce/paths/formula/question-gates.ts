@@ -119,7 +119,11 @@ export class QuestionGates {
         place.node === node ? (place.isAfter ? to : from).core.values[place.offset] : initialValueAt(place);
       const onRead = (place: Place): void => {
         if (place.node !== node)
-          throw new Unfit(`the step property ${check.name} reads a budget or several nodes`);
+          throw new Unfit(
+            `the step property ${check.name} reads a budget or several nodes`,
+            "Give it a parameter for the node",
+            check.property?.location,
+          );
       };
       return this.#valueOf(resultOf(test, valueAt, onRead)) === true;
     };
@@ -127,7 +131,11 @@ export class QuestionGates {
     const gates: Literal[] = [];
     for (const vertex of nodes[node].vertices) {
       if (!holds(vertex, vertex))
-        throw new Unfit(`the step property ${check.name} fails if its node does not change`);
+        throw new Unfit(
+          `the step property ${check.name} fails if its node does not change`,
+          "Let it accept equal states",
+          check.property?.location,
+        );
       for (const { id, to, edges } of vertex.exits) {
         if (holds(vertex, to)) continue;
         const checked = edges.filter(({ label }) => (label.exempt & bit) === 0);

@@ -20,7 +20,7 @@ import { titleOf } from "../local/fields.ts";
 import { BUDGETS, type Place } from "../local/layout.ts";
 import type { Row } from "../local/rows.ts";
 import type { Branch } from "../local/tree.ts";
-import { Unfit } from "../obstacles.ts";
+import { LOWER_BOUNDS, Unfit } from "../obstacles.ts";
 import { COST, type Work } from "../work.ts";
 import { Causes } from "./causes.ts";
 import { Constraints } from "./constraints.ts";
@@ -303,9 +303,9 @@ class Builder {
     if (nodes[core.node].vertices.push(vertex) > NODE_VERTICES_MAX)
       throw new Unfit(
         `a node has over ${NODE_VERTICES_MAX.toLocaleString("en-US")} local states in one case`,
+        LOWER_BOUNDS,
       );
-    if (this.#cellVertices.length > CELL_VERTICES_MAX)
-      throw new Unfit(`the cells have over ${CELL_VERTICES_MAX} values in one case`);
+    if (this.#cellVertices.length > CELL_VERTICES_MAX) throw this.#crowdedCells();
     this.#work.add(COST.vertex);
     return vertex;
   }
@@ -349,6 +349,16 @@ class Builder {
     this.#calls[message.node].push(...message.calls);
   }
 
+  #crowdedCells(): Unfit {
+    const { layout } = this.#graph.abstraction;
+    const countAt = ({ offset }: Place): number =>
+      new Set(this.#cellVertices.map(({ core }) => core.values[offset])).size;
+    const [most] = layout.places[layout.nodes.cells.index].toSorted((a, b) => countAt(b) - countAt(a));
+    const { name, place } = most.field!.variable;
+    const remedy = `Most are those of ${name}; bound it with s.within, or store it in a node`;
+    return new Unfit(`the cells have over ${CELL_VERTICES_MAX} values in one case`, remedy, place);
+  }
+
   #addValue(vertex: Vertex, weakIndex: number, value: number): void {
     const { values } = vertex.weak[weakIndex];
     if (values.includes(value)) return;
@@ -357,6 +367,8 @@ class Builder {
     const { field } = this.#graph.abstraction.layout.weakPlaces[vertex.node][weakIndex];
     throw new Unfit(
       `${titleOf(field!)} has over ${WEAK_VALUES_MAX.toLocaleString("en-US")} values in one case`,
+      LOWER_BOUNDS,
+      field!.variable.place,
     );
   }
 }

@@ -7,7 +7,7 @@ import { Rows } from "../../tables.ts";
 import { UNREAD } from "../local/calls.ts";
 import type { Layout } from "../local/layout.ts";
 import type { Row } from "../local/rows.ts";
-import { Unfit } from "../obstacles.ts";
+import { LOWER_BOUNDS, Unfit } from "../obstacles.ts";
 
 /** A mask has one bit for each spend. */
 export const SPENDS_MAX = 30;
@@ -76,7 +76,8 @@ export class CaseSpends {
   readonly #masks = new Map<Spend, number>();
 
   constructor(all: readonly Spend[], amounts: readonly number[]) {
-    if (all.length > SPENDS_MAX) throw new Unfit(`a behaviour may spend budgets over ${SPENDS_MAX} times`);
+    if (all.length > SPENDS_MAX)
+      throw new Unfit(`a behaviour may spend budgets over ${SPENDS_MAX} times`, LOWER_BOUNDS);
     this.all = all;
     this.amounts = amounts;
     this.#data = all.map(dataOf);

@@ -60,7 +60,7 @@ export class Answers {
       check.kind === "step" ? this.#stateOf((place) => valueAt(this.#layout.afterStep(place))) : before;
     const made = this.#subject.evaluator.ask(check, instance, { before, after }, auditing);
     const { answer } = made;
-    const reads = placesOfReads(this.#layout, made.reads);
+    const reads = placesOfReads(this.#layout, made.reads, check.property?.location);
     for (const place of reads) {
       if (place.weakIndex >= 0) throw new Refinement(place.field!, "strong");
       if (place.node === BUDGETS) this.#subject.expectExactBudget(place.offset);

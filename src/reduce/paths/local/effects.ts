@@ -56,7 +56,7 @@ export class Acting {
   evaluate(valueAt: ValueAt, auditing: Auditing): Evaluation<Acted> {
     this.#writeState(valueAt);
     const made = this.#subject.evaluator.act(this.#instance, this.#message, this.#state, auditing);
-    const all = this.#readable(placesOfReads(this.#layout, made.reads));
+    const all = this.#readable(placesOfReads(this.#layout, made.reads, this.#instance.action.location));
     const keyed = this.#byKey(made, all);
     const reads = keyed?.reads ?? all;
     const effects = made.outcomes.map((outcome, at) =>
@@ -66,8 +66,9 @@ export class Acting {
     return { reads, leaf: { effects, threw: error !== null, boundsHit } };
   }
 
-  #unfit(finding: string): Unfit {
-    return new Unfit(`${this.#instance.action.name} ${finding}`);
+  #unfit(finding: string, remedy: string): Unfit {
+    const { name, location } = this.#instance.action;
+    return new Unfit(`${name} ${finding}`, remedy, location);
   }
 
   /** The audit may evaluate all instances of the action, so the message must be in flight. */
@@ -96,7 +97,7 @@ export class Acting {
 
   #expectOwn(node: number): void {
     if (node !== this.#node.index && node !== this.#layout.nodes.cells.index)
-      throw this.#unfit("involves more than one node");
+      throw this.#unfit("involves more than one node", "Let the nodes exchange messages instead");
   }
 
   /** Returns null if the evaluation has read no keyed field. */
@@ -132,7 +133,8 @@ export class Acting {
         const { code: name, operand } = layout.engine.parts.operations.operationOf(code);
         if (SENDING.has(name)) operations.push(code);
         if (name !== "spend" || operand === 0) continue;
-        if (operand !== 1 || budget !== NO_BUDGET) throw this.#unfit("spends more than 1 in one step");
+        if (operand !== 1 || budget !== NO_BUDGET)
+          throw this.#unfit("spends more than 1 in one step", "Spend only one budget in a step");
         budget = layout.budgetAt(slot)!.offset;
       }
     }
@@ -154,7 +156,7 @@ export class Acting {
       return;
     }
     const { code: name, operand } = parts.operations.operationOf(code);
-    if (name !== "change") throw this.#unfit("applies an m.change");
+    if (name !== "change") throw this.#unfit("applies an m.change", "Use s.update instead");
     // The variable's first values are not all records of one type, so it is one place. The action has read that place.
     if (all[0].field.name === null)
       return assign(all[0].places, [parts.operations.apply(code, this.#state[slot])]);

@@ -12,7 +12,7 @@ import type { Operation } from "../../../spec/state/made.ts";
 import type { Id } from "../../../spec/values/ids.ts";
 import { cached } from "../../../util/maps.ts";
 import type { Layout, Place, StoredField } from "./layout.ts";
-import { addPlacesOfRead } from "./reads.ts";
+import { placesOfReads } from "./reads.ts";
 
 export interface KeyedEvaluation {
   readonly reads: Place[];
@@ -145,7 +145,7 @@ export class KeyedReads {
     for (let at = 0; at <= reads.length; at++) {
       for (; this.#keyReads[next]?.after === at; next++) places.push(this.#keyReads[next].place);
       if (at < reads.length && this.#keyed(reads[at].slot, reads[at].field) === undefined)
-        addPlacesOfRead(this.#layout, reads[at], places);
+        places.push(...placesOfReads(this.#layout, [reads[at]]));
     }
     return places;
   }

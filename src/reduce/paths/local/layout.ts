@@ -145,7 +145,11 @@ export class Layout {
     if (position < 0) return part;
     const { parts } = this.engine;
     if (parts.member(variable.ordinal, part, 0) !== this.#shapes[slot])
-      throw new Unfit(`${variable.name} holds values of different types`);
+      throw new Unfit(
+        `${variable.name} holds values of different types`,
+        "Use one Record type for all of them",
+        variable.place,
+      );
     return parts.member(variable.ordinal, part, position);
   }
 

@@ -1,26 +1,46 @@
 /** Translates the engine's reads into places. */
 import { type Read, SHAPE } from "../../../engine/evaluation/observe.ts";
+import type { SourceLocation } from "../../../spec/call-site.ts";
 import { Unfit } from "../obstacles.ts";
+import { WITHOUT_OUTAGES } from "../outages.ts";
 import type { Layout, Place } from "./layout.ts";
 
-/** Returns the places that decide the results of these reads. */
-export function placesOfReads(layout: Layout, reads: readonly Read[]): Place[] {
+/** Returns the places that decide the results of these reads. `reader` is the action or property that has made them. */
+export function placesOfReads(
+  layout: Layout,
+  reads: readonly Read[],
+  reader: SourceLocation | null = null,
+): Place[] {
   const places: Place[] = [];
-  for (const read of reads) addPlacesOfRead(layout, read, places);
+  for (const read of reads) {
+    expectReadable(layout, read, reader);
+    addPlacesOfRead(layout, read, places);
+  }
   return places;
 }
 
-/** Throws for a read of a network, which lemma 1 forbids. */
-export function addPlacesOfRead(layout: Layout, { side, slot, field }: Read, places: Place[]): void {
+/** Lemma 1 forbids a read of a network, and lemma 16 that of an outage. */
+function expectReadable(
+  { engine: { model, parts } }: Layout,
+  { slot }: Read,
+  reader: SourceLocation | null,
+): void {
+  const variable = model.variables[parts.kindAt[slot]];
+  if (variable.network !== null)
+    throw new Unfit(
+      `the spec reads the network ${variable.name}`,
+      "Read messages only with m.receive",
+      reader,
+    );
+  if (model.outages?.hides(variable))
+    throw new Unfit(`the spec reads ${variable.name}`, WITHOUT_OUTAGES, reader);
+}
+
+function addPlacesOfRead(layout: Layout, { side, slot, field }: Read, places: Place[]): void {
   const add = (place: Place): void => void places.push(side === 0 ? place : layout.afterStep(place));
   const budget = layout.budgetAt(slot);
   if (budget !== undefined) return add(budget);
-  const all = layout.storedAt(slot);
-  if (all === undefined) {
-    const { model, parts } = layout.engine;
-    throw new Unfit(`the spec reads the network ${model.variables[parts.kindAt[slot]].name}`);
-  }
-  for (const stored of all) {
+  for (const stored of layout.storedAt(slot)!) {
     const { name } = stored.field;
     // A variable that has fields always holds records of one type, and a keyed one always holds a Map.
     const isRead =

@@ -96,8 +96,12 @@ export class Updates {
       if (after === before) return;
       before = after;
     }
-    const { name } = this.#layout.places[node.index][0].field!.variable;
-    throw new Unfit(`the history ${name} grows whenever an event is repeated`);
+    const { name, place } = this.#layout.places[node.index][0].field!.variable;
+    throw new Unfit(
+      `the history ${name} grows whenever an event is repeated`,
+      "Keep its events in a Set",
+      place,
+    );
   }
 
   #made(node: Node, reads: Values, writes: Values, exempt: number): Evaluation<CallResult> {

@@ -18,6 +18,7 @@ const CHANCES = {
   "restarts with a budget": 4,
   "any restarts": 4,
   amnesia: 2,
+  crashes: 3,
   "power losses": 2,
   "computed ranges": 4,
   loss: 4,
@@ -33,6 +34,7 @@ const CHANCES = {
 /** A spec has at most one of these. */
 const FAULTS = {
   amnesia: "amnesia: 1",
+  crashes: "crash: 1, restart: 1",
   "power losses": "powerLoss: 1",
   "any restarts": 'restart: "any"',
   "restarts with a budget": "restart: 1",
