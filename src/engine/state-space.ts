@@ -269,7 +269,7 @@ export class StateSpace {
     for (let word = 0; word < changed.length; word++) changed[word] = 0;
     for (let word = 0; word < wordCount; word++) {
       const after = words[k * wordCount + word];
-      for (let difference = parentValues[base + word] ^ after; difference !== 0; ) {
+      for (let difference = parentValues[base + word] ^ after; difference !== 0;) {
         const at = slotAt[32 * word + 31 - Math.clz32(difference)];
         difference &= ~(maskOf[at] << shiftOf[at]);
         to[at] = (after >>> shiftOf[at]) & maskOf[at];

@@ -89,7 +89,7 @@ export class BoxTrees {
    * `isAllowed` must refuse the links that have an outbox.
    */
   follow<Leaf>(tree: Tree<Leaf>, box: Box, isAllowed: (read: View) => boolean): Leaf | null {
-    for (let node = tree.root; ; ) {
+    for (let node = tree.root; ;) {
       if (node.read === null && node.leaf === undefined) this.#extend(node, tree, box);
       const { read } = node;
       if (read === null) return node.leaf!;

@@ -61,7 +61,7 @@ export class Witnesses {
     const store = this.#store;
     let path: Box[] = [];
     let target = this.#retracer.stateWith(finding, store.boxAt(index));
-    for (let child = index; ; ) {
+    for (let child = index; ;) {
       const { parent, renaming } = this.#originOf(child, target);
       const renamed = (box: Box): Box =>
         renaming === null ? box : this.#union!.renamings.box(box, renaming);
@@ -96,7 +96,7 @@ export class Witnesses {
 export function narrowed(sets: LocalSets, whole: Box, hasWanted: (box: Box) => boolean): Box {
   const box = whole.slice();
   for (let component = CENTRE + 1; component < box.length; component++)
-    for (let members = sets.sets.list(box[component]); members.length > 1; ) {
+    for (let members = sets.sets.list(box[component]); members.length > 1;) {
       const half = members.slice(0, members.length >> 1);
       members = hasWanted(box.with(component, sets.setOf(half))) ? half : members.slice(half.length);
       box[component] = sets.setOf(members);

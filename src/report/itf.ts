@@ -87,7 +87,7 @@ export function commonItems(before: readonly Itf[], after: readonly Itf[]): (rea
         longest[i * width + j] = equal(i, j)
           ? longest[(i + 1) * width + j + 1] + 1
           : Math.max(longest[(i + 1) * width + j], longest[i * width + j + 1]);
-    for (let i = 0, j = 0; i < rows && j < columns; ) {
+    for (let i = 0, j = 0; i < rows && j < columns;) {
       if (equal(i, j)) pairs.push([start + i++, start + j++]);
       else if (longest[(i + 1) * width + j] >= longest[i * width + j + 1]) i++;
       else j++;

@@ -28,23 +28,10 @@ export { addedInWords } from "./methods/relaxed.ts";
 export type { AppliedFault, Census, DeclaredCheck, Note, PathCounts, Remark, Sample, StandardFaultName };
 
 export type Verdict =
-  | "holds"
-  | "holds-within"
-  | "violated"
-  | "deadlock"
-  | "no-progress"
-  | "unreached"
-  | "stopped"
-  | "failed";
+  "holds" | "holds-within" | "violated" | "deadlock" | "no-progress" | "unreached" | "stopped" | "failed";
 
 export type PropertyVerdict =
-  | "holds"
-  | "violated"
-  | "vacuous"
-  | "reached"
-  | "unreached"
-  | "not-checked"
-  | "undecided";
+  "holds" | "violated" | "vacuous" | "reached" | "unreached" | "not-checked" | "undecided";
 
 export interface PropertyResult {
   readonly name: string;

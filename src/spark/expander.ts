@@ -79,7 +79,7 @@ export class Expander {
     stats.fill(0);
     control[BFS.boundsHit] = 0;
     for (const block of blocks)
-      for (let left = this.#tables.read(block); left.length > 0; ) {
+      for (let left = this.#tables.read(block); left.length > 0;) {
         left = this.#expandSome(left);
         yield* this.#tables.stored(control[CONTROL.levelEnd], partitions);
       }

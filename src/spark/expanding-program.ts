@@ -63,7 +63,7 @@ let input = Buffer.alloc(2 ** 16);
 function read(length: number): Buffer | null {
   if (length > input.length) input = Buffer.alloc(length);
   const bytes = input.subarray(0, length);
-  for (let at = 0; at < length; ) {
+  for (let at = 0; at < length;) {
     const count = readSync(0, bytes, at, length - at, null);
     if (count === 0) return null;
     at += count;
@@ -82,7 +82,7 @@ function readFrame(): Frame | null {
 
 function send(head: unknown, data?: Uint8Array): void {
   for (const part of frameOf(head, data))
-    for (let at = 0; at < part.length; ) at += writeSync(1, part, at, part.length - at);
+    for (let at = 0; at < part.length;) at += writeSync(1, part, at, part.length - at);
 }
 
 /** Yields the input frames of the current task, requesting each from the Python worker on demand. Each overwrites the last. */

@@ -45,11 +45,7 @@ interface ConstantParameter extends Common<number | string> {
 }
 
 export type Parameter =
-  | IntegerParameter
-  | FlagParameter
-  | ChoiceParameter
-  | TextParameter
-  | ConstantParameter;
+  IntegerParameter | FlagParameter | ChoiceParameter | TextParameter | ConstantParameter;
 export type ParameterValue = number | boolean | string;
 export type Parameters = Readonly<Record<string, Parameter>>;
 

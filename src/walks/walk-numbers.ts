@@ -73,7 +73,7 @@ export class WalkNumbers {
   /** Closes the batch, and lowers `firstFailed` to `number`. */
   noteFailure(number: number): void {
     this.close();
-    for (let first = 0; first === 0 || first > number; ) {
+    for (let first = 0; first === 0 || first > number;) {
       const found = Atomics.compareExchange(this.#control, WALKS.failed, first, number + 1);
       if (found === first) return;
       first = found;
@@ -94,7 +94,7 @@ export class WalkNumbers {
 
   #reserve(): boolean {
     if (this.#statesMax === null) return true;
-    for (let sum = 0; sum < this.#statesMax; ) {
+    for (let sum = 0; sum < this.#statesMax;) {
       const found = Atomics.compareExchange(this.#control, WALKS.reserved, sum, sum + this.#walkStatesMax);
       if (found === sum) return true;
       sum = found;

@@ -19,7 +19,7 @@ export function walk<State>(
   const { start } = prefix;
   const steps = [...prefix.steps];
   let state = lastState(system, prefix);
-  for (let outsideCount = 0; steps.length < depthMax && outsideCount < OUTSIDE_MAX; ) {
+  for (let outsideCount = 0; steps.length < depthMax && outsideCount < OUTSIDE_MAX;) {
     const step = schedule.next(system, state);
     if (step === null) return endedPath(system, { start, steps, failure: system.checkEnd(state) });
     // A fault may lead out of a deadlock.

@@ -34,10 +34,7 @@ export interface ReadOutput {
 }
 
 export type Output =
-  | ReadOutput
-  | { readonly write: number }
-  | { readonly installed: number }
-  | { readonly restarted: true };
+  ReadOutput | { readonly write: number } | { readonly installed: number } | { readonly restarted: true };
 
 export const leads = ({ role }: RaftView): boolean => role === "leader";
 export const staysLeader = (old: RaftView, now: RaftView): boolean =>

@@ -69,7 +69,7 @@ async function* climb(
   const rising = [...ladder.rising];
   let [best, values]: (Values | null)[] = [null, start];
   let hasYielded = false;
-  for (let workLeft = WORK.all; values !== null && workLeft > 0 && runner.hasTime; ) {
+  for (let workLeft = WORK.all; values !== null && workLeft > 0 && runner.hasTime;) {
     const isItself = Object.entries(values).every(([name, value]) => value === size.run.parameters[name]);
     if (cancelling?.aborted || (isItself && excludesItself)) break;
     const options = ordinaryOptions(size, values, resizings);

@@ -29,7 +29,7 @@ export class Pipes {
     const size = Buffer.byteLength(text);
     try {
       // Only a signal cuts a blocking write short.
-      for (let at = writeSync(this.#input, text); at < size; )
+      for (let at = writeSync(this.#input, text); at < size;)
         at += writeSync(this.#input, Buffer.from(text), at);
     } catch (error) {
       // The driver has ended, which the next read reports.

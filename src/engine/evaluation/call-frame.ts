@@ -16,15 +16,7 @@ import { haveSameContent } from "../identity/same.ts";
 import type { ObservedSource, PartSource } from "./observe.ts";
 
 export type FunctionKind =
-  | "action"
-  | "initial"
-  | "history"
-  | "change"
-  | "ignore"
-  | PropertyKind
-  | "premise"
-  | "constraint"
-  | "final";
+  "action" | "initial" | "history" | "change" | "ignore" | PropertyKind | "premise" | "constraint" | "final";
 
 /** Observes the start and end of each spec function, so that the search can name a function that does not return. */
 export interface CallWatcher {

@@ -188,7 +188,7 @@ export class PartTable {
   storedCount(kind: number): number {
     const { partCounts, partChunks, arena } = this.memory;
     const count = Atomics.load(partCounts, kind);
-    for (let id = this.#storedCounts[kind] ?? 0; id < count; ) {
+    for (let id = this.#storedCounts[kind] ?? 0; id < count;) {
       // Both loads pair with the writes in `enter`, which another worker makes right after it has taken the id.
       const chunk = Atomics.load(partChunks, kind * PART_CHUNKS_MAX + Math.floor(id / PART_CHUNK));
       if (chunk !== 0 && Atomics.load(arena, chunk + (id % PART_CHUNK)) !== 0)

@@ -159,7 +159,7 @@ export class UntakenSteps {
   /** Runs a test on one sample of each class. Starts again with finer classes if further fields have decided it. */
   #forAll(samples: Samples, { instance }: Try, test: (sample: Sample) => void): void {
     const { ordinal } = instance.action;
-    for (let mask = NO_FIELDS; mask !== samples.masks[ordinal] && !this.#mustEnd(); ) {
+    for (let mask = NO_FIELDS; mask !== samples.masks[ordinal] && !this.#mustEnd();) {
       mask = unionOf(samples.masks[ordinal] ?? maskOf(0), this.#clock.fieldsRead);
       mask = unionOf(mask, this.#learner?.live.control ?? NO_FIELDS);
       this.#seen = mask;

@@ -22,7 +22,7 @@ export function blocksWithin<T>(
   write: (item: T, bytesMax: number) => string,
 ): string[] {
   const blocks: string[] = [];
-  for (let left = bytesMax; blocks.length < items.length; ) {
+  for (let left = bytesMax; blocks.length < items.length;) {
     const wanted = Math.max(Math.floor(left / (items.length - blocks.length)), BLOCK_BYTES_MIN);
     if (wanted > left && blocks.length > 0) break;
     const share = Math.min(wanted, left);

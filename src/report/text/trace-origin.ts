@@ -4,14 +4,7 @@ import { stopTraits } from "../../engine/stop.ts";
 import type { SearchResult } from "../../search/result.ts";
 
 export type Origin =
-  | "search"
-  | "partial"
-  | "depthFirst"
-  | "sets"
-  | "paths"
-  | "simulation"
-  | "walk"
-  | "replay";
+  "search" | "partial" | "depthFirst" | "sets" | "paths" | "simulation" | "walk" | "replay";
 
 /** Whether the bug finder has ended a check for any number of rounds. Such a result keeps the counts of the sets. */
 export function isOfRefuting({ method, reduce, simulation }: SearchResult): boolean {

@@ -213,7 +213,7 @@ export class AuditedAction implements AuditedEvaluation<ActionEvaluation> {
     const order = bySlot(steps, renaming);
     let recorded: ReadonlySet<number> | undefined;
     let text = "";
-    for (let at = 0; at < order.length; ) {
+    for (let at = 0; at < order.length;) {
       const slot = steps[order[at]];
       const codes = [steps[order[at++] + 1]];
       while (at < order.length && steps[order[at]] === slot) codes.push(steps[order[at++] + 1]);

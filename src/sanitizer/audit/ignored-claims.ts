@@ -89,7 +89,7 @@ export class IgnoredClaims {
       return { delivery, seen: asked | delivery.seen };
     };
     let seen = ignored.positionsAsked(link);
-    for (let tried = 0; tried !== seen; ) {
+    for (let tried = 0; tried !== seen;) {
       tried = seen;
       for (const value of this.#observations.receivers.differentIn(receiver, seen)) {
         if (this.#isOver()) return "unknown";
@@ -115,7 +115,7 @@ export class IgnoredClaims {
     const { ignored } = this.#engine;
     const isForgotten = ({ before, after }: Change): boolean =>
       ignored.isIgnored(link, message, before) && !ignored.isIgnored(link, message, after);
-    for (let asked: number | null = null; asked !== ignored.positionsAsked(link); ) {
+    for (let asked: number | null = null; asked !== ignored.positionsAsked(link);) {
       asked = ignored.positionsAsked(link);
       for (const change of this.#observations.receivers.changesIn(receiver, asked)) {
         if (this.#isOver()) return "unknown";

@@ -26,7 +26,7 @@ export interface Token {
 /** Returns the tokens of TypeScript source. Skips comments, and characters that JavaScript lacks, such as `@`. */
 export function tokensOf(source: string): Token[] {
   const tokens: Token[] = [];
-  for (let rest = source; ; ) {
+  for (let rest = source; ;) {
     const scanner = Parser.tokenizer(rest, { sourceType: "module", ecmaVersion: "latest" });
     try {
       for (const token of scanner) {

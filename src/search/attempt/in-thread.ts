@@ -14,7 +14,7 @@ export function followPlanHere<Result>(
   reasons: readonly Reason[],
   attempt: (plan: Plan) => Result,
 ): Result {
-  for (let plan = first; ; ) {
+  for (let plan = first; ;) {
     try {
       return attempt(plan);
     } catch (error) {

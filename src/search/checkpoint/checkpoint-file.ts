@@ -211,7 +211,7 @@ function wordReader(path: string): (into: Int32Array) => void {
   let at = 0;
   let end = 0;
   return (into) => {
-    for (let filled = 0; filled < into.length; ) {
+    for (let filled = 0; filled < into.length;) {
       if (at === end) {
         const read = readPiece(path, position, new Uint8Array(words.buffer));
         if (read < 4) throw new CheckpointError(`${path} is truncated`);

@@ -36,7 +36,7 @@ export function* piecesOf(regions: Iterable<Int32Array>, pieceBytes = PIECE_BYTE
   const piece = new Uint8Array(pieceBytes);
   let filled = 0;
   for (const region of regions)
-    for (let at = 0; at < region.byteLength; ) {
+    for (let at = 0; at < region.byteLength;) {
       const length = Math.min(piece.length - filled, region.byteLength - at);
       piece.set(bytesOf(region, at, length), filled);
       at += length;

@@ -88,7 +88,7 @@ export class StateReader {
     buffer.copyWithin(0, this.#at, this.#filled);
     const wanted = Math.min(missing, buffer.length - left);
     const into = buffer.subarray(left, left + wanted);
-    for (let got = 0; got < wanted; ) {
+    for (let got = 0; got < wanted;) {
       const count = this.#storage.read(file, position + this.#read + got, into.subarray(got));
       if (count === 0) throw new Error(`${file} is truncated`);
       got += count;

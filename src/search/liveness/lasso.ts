@@ -60,7 +60,7 @@ export function lassoOf({ start, steps }: Path, context: TraceContext, decided: 
   const prefix = new TracePrefix(context);
   for (const step of steps) prefix.push(step);
   let ids = steps.at(-1)?.to ?? start;
-  for (let distance = distanceOf(ids, instance); distance !== AT_END; ) {
+  for (let distance = distanceOf(ids, instance); distance !== AT_END;) {
     const step = nearer(ids, distance);
     prefix.push(step);
     ids = step.to;

@@ -73,7 +73,7 @@ async function cleanUp(): Promise<Condition> {
   return heapBytes() > KEPT_BYTES_MAX ? "full" : "clean";
 }
 
-for (let condition: Condition = "clean"; condition === "clean"; ) {
+for (let condition: Condition = "clean"; condition === "clean";) {
   await runNextJob();
   condition = await cleanUp();
   send({ condition });

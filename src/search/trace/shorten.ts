@@ -11,7 +11,7 @@ export function shortened<Step>(
 ): readonly Step[] {
   let best = steps;
   for (let size = Math.ceil(best.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
-    for (let isShorter = true; isShorter; ) {
+    for (let isShorter = true; isShorter;) {
       isShorter = false;
       // Start at the end, since fewer steps depend on a late step.
       for (let end = best.length; end > 0; end -= size) {

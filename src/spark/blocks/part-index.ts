@@ -42,14 +42,14 @@ export class PartIndex {
   /** Returns the number of each part of a block. A new part is added if `adds`, and else gets -1. */
   numbersOf({ pieces, parts }: Block, adds: boolean): Int32Array {
     const pieceNumbers: number[] = [];
-    for (let at = 0; at < pieces.length; ) {
+    for (let at = 0; at < pieces.length;) {
       const length = pieces[at++];
       const key = this.#keyFor(length);
       for (let n = 0; n < length; n++) key[n] = pieces[at++];
       pieceNumbers.push(this.pieces.numberOf(key, length, adds));
     }
     const numbers: number[] = [];
-    for (let at = 0; at < parts.length; ) {
+    for (let at = 0; at < parts.length;) {
       const length = parts[at++];
       const key = this.#keyFor(length);
       key[0] = parts[at++];

@@ -29,15 +29,7 @@ export type Role = "cell" | "perNode" | "budget" | "history" | "mailbox" | "chan
 
 /** `assign` applies to every variable; the other operations depend on its role. */
 export type OperationCode =
-  | "assign"
-  | "spend"
-  | "record"
-  | "send"
-  | "sendOnce"
-  | "sendIfNew"
-  | "sendCopy"
-  | "remove"
-  | "clear";
+  "assign" | "spend" | "record" | "send" | "sendOnce" | "sendIfNew" | "sendCopy" | "remove" | "clear";
 
 /** The operations that put a message on a network. */
 export const SENDING: ReadonlySet<string> = new Set<OperationCode>([

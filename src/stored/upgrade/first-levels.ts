@@ -15,8 +15,7 @@ const STATES_MAX = 20_000;
 
 /** `unknown`: the repetition was interrupted, or the system failed. `difference` continues "the checkpoint". */
 export type Repetition =
-  | { readonly outcome: "same" | "unknown" }
-  | { readonly outcome: "different"; readonly difference: string };
+  { readonly outcome: "same" | "unknown" } | { readonly outcome: "different"; readonly difference: string };
 
 export async function repeatFirstLevels(
   { directory, manifest }: { readonly directory: string; readonly manifest: Manifest },

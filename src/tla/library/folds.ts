@@ -99,7 +99,7 @@ export const Folds: LibraryModule = {
   operators: {
     MapThenFoldSet: taking([2, 0, 1, 1, 0], (op, base, f, choose, set) => {
       const chosen: Value[] = [];
-      for (let left: Result = force(set); sizeOf(left) > 0; ) {
+      for (let left: Result = force(set); sizeOf(left) > 0;) {
         if (chosen.push(force(choose(left))) > sizeOf(set))
           fail("in MapThenFoldSet(op, base, f, choose, S), the result of choose(T) must be a member of T");
         left = difference(left, new FiniteSet(chosen.slice(-1)));

@@ -61,7 +61,7 @@ export function sampleOf(
   let steps = 0;
   let runs = 0;
   let seed = 1;
-  for (let futile = 0; starts.length > 0 && futile < FUTILE_MAX && !isTired(); ) {
+  for (let futile = 0; starts.length > 0 && futile < FUTILE_MAX && !isTired();) {
     const before = seen.size;
     if (attempt<unknown>(() => listingAtMost(LISTED_MAX, walk), null) === null) break;
     futile = seen.size === before ? futile + 1 : 0;

@@ -11,10 +11,7 @@ import type { Name } from "./tree.ts";
 
 /** An array stands for a set. */
 export type ConfigValue =
-  | boolean
-  | number
-  | { readonly text: string; readonly isModelValue: boolean }
-  | ConfigValue[];
+  boolean | number | { readonly text: string; readonly isModelValue: boolean } | ConfigValue[];
 
 /**
  * One constant: `name = value`, `name(args) = value` or `name <- replacement`. `[module]` may precede the right side.

@@ -135,7 +135,7 @@ export class ExpressionReader {
   }
 
   #suffixes(first: Expression): Expression {
-    for (let left = first; ; ) {
+    for (let left = first; ;) {
       const symbol = this.#following();
       if (POSTFIX.has(symbol)) left = named({ ...this.#cursor.nextAsName(), args: [left] }, left.place);
       else if (symbol === "[" || symbol === ".") left = form("apply", [left, this.#key()], left.place);

@@ -32,7 +32,7 @@ const NUMBER_SETS = new Map(Object.entries({ ℕ: "Nat", ℤ: "Int", ℝ: "Real"
 export function tokensOfModule(source: SourceText): Token[] {
   const lexer = lexerOf(source);
   const tokens: Token[] = [];
-  for (let depth = 0; depth > 0 || (tokens.length === 0 && lexer.seekModule()); ) {
+  for (let depth = 0; depth > 0 || (tokens.length === 0 && lexer.seekModule());) {
     const token = lexer.next();
     if (token.kind === "end") break;
     if (tokens.length === 0) depth = 1;
@@ -126,7 +126,7 @@ function lexerOf({ file, text: raw, lines }: SourceText) {
       if (!source.startsWith("(*", here.at)) return;
       const marks = /\(\*|\*\)/g;
       marks.lastIndex = here.at + 2;
-      for (let depth = 1; depth > 0; ) {
+      for (let depth = 1; depth > 0;) {
         const mark = marks.exec(source);
         if (mark === null) throw new TlaError("syntax", placeHere(), "expected *) to close this comment");
         depth += mark[0] === "(*" ? 1 : -1;

@@ -6,7 +6,7 @@ import type { Expression } from "./tree.ts";
 export function claim(cursor: Cursor, read: ExpressionReader): Expression {
   const opening = cursor.peek();
   if (!cursor.take("ASSUME")) return read.expression();
-  for (let depth = 1; depth > 0; ) depth += skipTo(cursor, "PROVE", "ASSUME") === "ASSUME" ? 1 : -1;
+  for (let depth = 1; depth > 0;) depth += skipTo(cursor, "PROVE", "ASSUME") === "ASSUME" ? 1 : -1;
   read.expression();
   const remedy = "write it with \\A and =>";
   return { kind: "unsupported", construct: "ASSUME ... PROVE as a formula", remedy, place: opening.place };

@@ -104,7 +104,7 @@ function settle(definitions: readonly Definition[]): void {
     Number(facts.hasEffect) +
     Number(facts.draws);
   for (const one of definitions) ofBodies.set(one, CONSTANT);
-  for (let hasGrown = true; hasGrown; ) {
+  for (let hasGrown = true; hasGrown;) {
     hasGrown = false;
     for (const one of definitions.toReversed()) {
       const facts = factsOf(one.body, new WeakMap());

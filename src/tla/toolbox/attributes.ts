@@ -15,7 +15,7 @@ export function attributesOf({ file, text }: SourceText): Map<string, Entry[]> {
   const attributes = new Map<string, Entry[]>();
   const piece = /\s+|<\?.*?\?>|<!--.*?-->|<(\/?\w+)((?:\s+\w+="[^"]*")*)\s*\/?>/sy;
   let list: Entry[] = [];
-  for (let line = 1; ; ) {
+  for (let line = 1; ;) {
     const place = { file, line, column: 1 };
     const [whole, tag, inner = ""] = piece.exec(text) ?? [];
     const fields = new Map(

@@ -90,7 +90,7 @@ export function search(sorted: readonly Value[], value: Value): number {
     if (at >= 0) return at;
   }
   let low = 0;
-  for (let high = sorted.length; low < high; ) {
+  for (let high = sorted.length; low < high;) {
     const middle = (low + high) >>> 1;
     const order = compare(value, sorted[middle]);
     if (order === 0) return middle;

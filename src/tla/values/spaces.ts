@@ -86,9 +86,9 @@ export function* subsetsOf(all: readonly Value[], sizeMin: number, sizeMax: numb
   for (let size = Math.max(0, sizeMin); size <= Math.min(sizeMax, all.length); size++) {
     const chosen: number[] = [];
     for (let at = 0; at < size; at++) chosen.push(at);
-    for (let last = 0; last >= 0; ) {
+    for (let last = 0; last >= 0;) {
       yield new FiniteSet(chosen.map((at) => all[at]));
-      for (last = size - 1; last >= 0 && chosen[last] === all.length - size + last; ) last--;
+      for (last = size - 1; last >= 0 && chosen[last] === all.length - size + last;) last--;
       if (last >= 0) for (let at = last, next = chosen[last] + 1; at < size; at++) chosen[at] = next++;
     }
   }
@@ -134,12 +134,12 @@ function* functionsOf(
   choices: readonly (readonly Value[])[],
 ): Generator<Value> {
   const chosen = choices.map(() => 0);
-  for (let last = choices.some(({ length }) => length === 0) ? -1 : 0; last >= 0; ) {
+  for (let last = choices.some(({ length }) => length === 0) ? -1 : 0; last >= 0;) {
     yield new Mapping(
       keys,
       chosen.map((at, key) => choices[key][at]),
     );
-    for (last = chosen.length - 1; last >= 0 && ++chosen[last] === choices[last].length; ) chosen[last--] = 0;
+    for (last = chosen.length - 1; last >= 0 && ++chosen[last] === choices[last].length;) chosen[last--] = 0;
   }
 }
 

@@ -31,7 +31,7 @@ export class TraceShrinker {
   }
 
   async shrink(): Promise<void> {
-    for (let length = Number.POSITIVE_INFINITY; this.#length < length; ) {
+    for (let length = Number.POSITIVE_INFINITY; this.#length < length;) {
       length = this.#length;
       await this.#deleteAny(groupsOf);
       for (let size = Math.ceil(this.#length / 2); size > 1; size >>= 1) await this.#deleteBlocks(size);

@@ -84,7 +84,7 @@ export class LiveShrinker {
   #deleteAll(): void {
     this.#deleteGroups(({ offer }) => offer.move.kind);
     this.#deleteBlocks();
-    for (let length = Number.POSITIVE_INFINITY; this.#best.steps.length < length; ) {
+    for (let length = Number.POSITIVE_INFINITY; this.#best.steps.length < length;) {
       length = this.#best.steps.length;
       this.#deleteGroups(({ offer }) => offer.move.kind);
       this.#deleteGroups(({ node }) => node);
@@ -129,7 +129,7 @@ export class LiveShrinker {
   }
 
   #deleteBlocks(): void {
-    for (let end = this.#best.steps.length - 1, size = 4; end > 0 && !this.#isOver; ) {
+    for (let end = this.#best.steps.length - 1, size = 4; end > 0 && !this.#isOver;) {
       const from = Math.max(0, end - size);
       const isDeleted = this.#tryWithout((_, at) => at >= from && at < end, "loose");
       if (isDeleted || size === 1) end = Math.min(from, this.#best.steps.length - 1);

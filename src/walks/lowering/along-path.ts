@@ -119,7 +119,7 @@ export function foundByWalks(
   const { random, depthMax, mustStop } = lowering;
   const system = startableSystem(sized, lowering);
   if (sized === null || system === null) return null;
-  for (let stepCount = 0; stepCount < stepsMax && !mustStop(); ) {
+  for (let stepCount = 0; stepCount < stepsMax && !mustStop();) {
     const empty = { start: random.below(system.starts.length), steps: [], failure: null };
     const path = walk(system, new MixedSchedule(random), empty, depthMax);
     if (path.failure === failure) return { sized, system, path };

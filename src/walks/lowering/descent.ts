@@ -101,7 +101,7 @@ export class Descent {
   }
 
   *#lowerLimit(name: string): Generator<void> {
-    for (let isLowered = true; isLowered; ) {
+    for (let isLowered = true; isLowered;) {
       isLowered = this.#probe(this.#nextLower(name));
       yield;
     }

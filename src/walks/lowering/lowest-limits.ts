@@ -17,7 +17,7 @@ export function lowestLimits<Failure extends { readonly sized: SizedModel }>(
 ): Failure {
   let best = found;
   for (const name of space.limiting)
-    for (let low = space.lowest(name); low < Number(best.sized.parameters[name]); ) {
+    for (let low = space.lowest(name); low < Number(best.sized.parameters[name]);) {
       const middle = Math.floor((low + Number(best.sized.parameters[name])) / 2);
       const sized = space.with(best.sized, name, middle);
       const lower = sized && failureIn(sized, best);

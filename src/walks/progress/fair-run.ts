@@ -58,7 +58,7 @@ export class FairRun {
     const { slowsDown, isIrregular, staysWithin } = this.#style;
     let period = EVENT_PERIOD;
     let eventSweep = period;
-    for (let hasMoved = true; hasMoved; ) {
+    for (let hasMoved = true; hasMoved;) {
       this.sweeps++;
       hasMoved = false;
       for (const move of this.#random.shuffled(this.#moves.all))

@@ -18,12 +18,7 @@ const FALSE_IGNORE = /^m\.ignore\(\w+\) declares/;
 
 type Family = (seed: number, watch: Watch) => Model;
 export type Compared =
-  | "too large"
-  | "refused"
-  | "not reduced"
-  | "never starts"
-  | "with rounds"
-  | "without rounds";
+  "too large" | "refused" | "not reduced" | "never starts" | "with rounds" | "without rounds";
 
 export function compareCombinations(family: Family, seed: number): Compared {
   const options = { keepGoing: true, symmetry: seed % 5 !== 0, audit: seed % 8 === 1 };

@@ -51,7 +51,7 @@ test("a search on disk survives being killed", {
     return state / 2 ** 32;
   };
   let resumed = 0;
-  for (let kills = 0; ; ) {
+  for (let kills = 0; ;) {
     if (existsSync(join(scratch, "parts", "checkpoint.json"))) resumed++;
     const ms = kills >= KILLS ? 600_000 : (0.3 + next()) * wholeMs;
     const told = await run(

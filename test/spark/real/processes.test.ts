@@ -104,7 +104,7 @@ function executorsOf(root: number): number[] {
     return { pid: Number(pid), parent: Number(parent), args: args.join(" ") };
   });
   const family = new Set([root]);
-  for (let size = 0; size !== family.size; ) {
+  for (let size = 0; size !== family.size;) {
     size = family.size;
     for (const { pid, parent } of all) if (family.has(parent)) family.add(pid);
   }

@@ -38,7 +38,7 @@ function levelsOf(one: TlaCase): number[] {
   const isNew = ({ values }: PlainState): boolean =>
     seen.size < seen.add(values.map((value) => textOf(value as Value)).join()).size;
   const counts: number[] = [];
-  for (let level = system.starts.filter(isNew); level.length > 0; ) {
+  for (let level = system.starts.filter(isNew); level.length > 0;) {
     counts.push(level.length);
     level = level
       .flatMap((state) => system.offers(state).flatMap((offer) => system.steps(state, offer as PlainOffer)))

@@ -76,7 +76,7 @@ function walked(model: Model, limits: Limits): Walked {
   const options = { properties: null, deadlock: false, known: [] };
   const system = new LiveSystem(model, model.driverHooks!.beginWalks(), options);
   const paths: Walked["paths"][number][] = [];
-  for (let failures = 0; failures < limits.failures && paths.length < limits.walks; ) {
+  for (let failures = 0; failures < limits.failures && paths.length < limits.walks;) {
     const random = new Random(1, paths.length);
     const schedule = paths.length % 4 === 3 ? new MixedSchedule(random) : new OutageSchedule(random);
     const { steps, failure } = walk(system, schedule, { start: 0, steps: [], failure: null }, DEPTH);

@@ -51,7 +51,7 @@ function circleBelow(from: Literal, next: (gate: Literal) => Int32Array): Set<Li
     numbers.set(gate, number);
     return { number, lowest: number, inputs: next(gate).values() };
   };
-  for (const path = [enter(from)]; ; ) {
+  for (const path = [enter(from)]; ;) {
     const top = path.at(-1)!;
     const { done, value: input } = top.inputs.next();
     if (!done && !numbers.has(input)) path.push(enter(input));

@@ -43,7 +43,7 @@ export class Causes {
   /** Lowers the causes until every edge keeps them true. Returns the deliveries that no longer wait. */
   settle(): Delivery[] {
     if (this.#waiting.length === 0) return [];
-    for (let hasLowered = true; hasLowered; ) {
+    for (let hasLowered = true; hasLowered;) {
       hasLowered = false;
       for (const edge of this.#graph.edges) if (this.#lower(edge)) hasLowered = true;
     }

@@ -68,7 +68,7 @@ export class Trail {
   /** Sets every literal that a clause forces. Returns a false clause as a reason, or NO_REASON. */
   propagate(): number {
     // Binary clauses come first, because they are cheaper.
-    for (let quick = this.#head; this.#head < this.size; ) {
+    for (let quick = this.#head; this.#head < this.size;) {
       for (; quick < this.size; quick++) {
         const literal = this.literals[quick];
         if (!this.#propagateBinary(literal)) return binaryWith(literal ^ 1);

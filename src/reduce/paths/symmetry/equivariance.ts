@@ -68,7 +68,7 @@ class RenamingTest<Leaf> {
 
   run(): Evaluation<Leaf> {
     // A further read may distinguish ids that seemed alike, so the test is repeated until there is none.
-    for (let readCount = -1; readCount < this.#reads.size; ) {
+    for (let readCount = -1; readCount < this.#reads.size;) {
       readCount = this.#reads.size;
       for (const to of this.#neededRenamings()) this.#expectSameResult(to);
     }

@@ -84,7 +84,7 @@ export class Diagrams {
     const ours = this.#rows.list(one);
     const theirs = this.#rows.list(other);
     const pairs: number[] = [];
-    for (let ourAt = 0, theirAt = 0; ourAt < ours.length || theirAt < theirs.length; ) {
+    for (let ourAt = 0, theirAt = 0; ourAt < ours.length || theirAt < theirs.length;) {
       const value = Math.min(ours[ourAt] ?? Infinity, theirs[theirAt] ?? Infinity);
       const left = ours[ourAt] === value ? ours[ourAt + 1] : NONE;
       const right = theirs[theirAt] === value ? theirs[theirAt + 1] : NONE;

@@ -206,7 +206,7 @@ export class ActionTests {
 
   #testNumberings(one: Case, result: Result): void {
     // Another numbering may lead to a further field, which may have further rounds.
-    for (let mask = NO_FIELDS; mask !== this.#read; ) {
+    for (let mask = NO_FIELDS; mask !== this.#read;) {
       mask = this.#read;
       for (const numbering of this.#numberingsOf(one))
         if (mask === this.#read) this.#testNumbering(one, result, numbering);

@@ -72,7 +72,7 @@ export class LastingExpansion implements Expanding {
     const { records, held } = this.post.unpacked(seed);
     if (this.#rounds.isClosed(records)) return;
     const box = { records, held };
-    for (let hasGrown = true; hasGrown; ) {
+    for (let hasGrown = true; hasGrown;) {
       const before = box.held;
       for (let component = FIRST_NODE; component < records.length; component++) {
         const closure = this.closureOf(box, component);

@@ -149,7 +149,7 @@ export class RoundSteps {
     const locals = new Set(boxes.flatMap((box) => this.#localsOf(box)));
     const mail = new Set(this.#steps.flatMap(({ move }) => this.sentBy(move)));
     const answers = isEarly ? this.#rounds.relaxation!.answers : [];
-    for (let count = -1; count < mail.size && mail.size < RECORDS_MAX; ) {
+    for (let count = -1; count < mail.size && mail.size < RECORDS_MAX;) {
       count = mail.size;
       for (const local of locals)
         for (const move of this.#movesOf(local, [...mail, ...answers])) {
