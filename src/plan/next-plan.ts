@@ -112,7 +112,7 @@ function afterPaths({ paths, history, asked, givenUp }: Plan, objection: Objecti
   if (objection.reason === "asymmetric-instance" && paths.allowsSymmetry)
     return { symmetry: false, paths: { ...paths, allowsSymmetry: false, solved: [], counts: null } };
   const progress = "progress" in objection ? objection.progress : null;
-  const advice = objection.reason === "unfit-paths" && objection.advice;
+  const advice = "advice" in objection && objection.advice;
   const hasNextTurn = objection.reason === "long-paths" && history.length < REFINEMENTS_MAX;
   return {
     method: "sets",

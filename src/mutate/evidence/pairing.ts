@@ -2,7 +2,6 @@
  * Finds the same mutant in two versions of a spec. Layout, comments and files do not matter, and names matter only to
  * tell equal code apart. But code that uses another state variable is other code. A mutant of edited code has no partner.
  */
-import { isDeepStrictEqual } from "node:util";
 import { type Token, tokensOf } from "../../sanitizer/lint/syntax.ts";
 import { addTo } from "../../util/maps.ts";
 import type { PlacedMutant } from "../read-mutants.ts";
@@ -125,7 +124,7 @@ function removedWords(original: readonly string[], replacement: readonly string[
   const differing = replacement.findIndex((word, at) => word !== original[at]);
   const from = differing < 0 ? replacement.length : differing;
   const count = original.length - replacement.length;
-  return count > 0 && isDeepStrictEqual(original.toSpliced(from, count), replacement)
+  return count > 0 && original.toSpliced(from, count).every((word, at) => word === replacement[at])
     ? original.slice(from, from + count)
     : [];
 }
