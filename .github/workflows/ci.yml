@@ -20,7 +20,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: ["20.19", "22", "24"]
+        node: ["20.19", "24", "26"]
         shard: [quick, tools, slow-1/4, slow-2/4, slow-3/4, slow-4/4, suite]
     steps:
       - uses: actions/checkout@v7
@@ -45,7 +45,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v7
         with:
-          node-version: "22"
+          node-version: "26"
           cache: npm
       - run: npm ci
       - uses: ./

@@ -17,7 +17,7 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: "24"
+          node-version: "26"
           package-manager-cache: false
       - run: .ci/released "$GITHUB_REF_NAME"
       - run: .ci/run all
@@ -40,7 +40,7 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: "24"
+          node-version: "26"
           package-manager-cache: false
       - run: npm ci
       - run: .ci/full --anew tests suite
@@ -57,7 +57,7 @@ jobs:
           name: package
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: "24"
+          node-version: "26"
           package-manager-cache: false
           registry-url: https://registry.npmjs.org
       - run: npm publish --provenance --access public ./dscheck-*.tgz

@@ -3,7 +3,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { API } from "typescript/unstable/sync";
+import { API } from "typescript/sync";
 import { ROOT } from "./package.js";
 
 export const INDEX = "dist/index.d.ts";
@@ -12,7 +12,7 @@ export const INDEX = "dist/index.d.ts";
  * Compiles these specs against the built package, and returns the result of `use`.
  * @template Result
  * @param {readonly string[]} specs
- * @param {(project: import("typescript/unstable/sync").Project) => Result} use
+ * @param {(project: import("typescript/sync").Project) => Result} use
  * @returns {Result}
  */
 export function withCompiler(specs, use) {
@@ -30,7 +30,7 @@ export function withCompiler(specs, use) {
   writeFileSync(config, JSON.stringify({ compilerOptions, files }));
   const api = new API({ cwd: folder });
   try {
-    const project = api.updateSnapshot({ openProject: config }).getProject(config);
+    const project = api.createSnapshot({ openProjects: [config] }).getConfiguredProject(config);
     if (project === undefined) throw new Error(`the compiler did not open ${config}`);
     return use(project);
   } finally {

@@ -4,13 +4,13 @@
  * server's type into all methods of a record.
  */
 import { join } from "node:path";
-import { SyntaxKind } from "typescript/unstable/ast";
-import { SignatureKind, SymbolFlags, TypeFlags } from "typescript/unstable/sync";
+import { SyntaxKind } from "typescript/ast";
+import { SignatureKind, SymbolFlags, TypeFlags } from "typescript/sync";
 import { ROOT } from "./package.js";
 
-/** @typedef {import("typescript/unstable/sync").Symbol} CompilerSymbol */
-/** @typedef {import("typescript/unstable/sync").Type} Type */
-/** @typedef {import("typescript/unstable/ast").Node} Node */
+/** @typedef {import("typescript/sync").Symbol} CompilerSymbol */
+/** @typedef {import("typescript/sync").Type} Type */
+/** @typedef {import("typescript/ast").Node} Node */
 
 /**
  * @typedef {object} Entry A rule, field, message, helper or type.
@@ -52,7 +52,7 @@ export class Declarations {
    */
   #described = new Set();
 
-  /** @param {import("typescript/unstable/sync").Project} project */
+  /** @param {import("typescript/sync").Project} project */
   constructor({ program, checker }) {
     this.#program = program;
     this.#checker = checker;

@@ -1,6 +1,6 @@
 // @ts-check
 /** Collects what a variant of Raft or Zab can use. A new rule, field, message or module appears without a change here. */
-import { SymbolFlags } from "typescript/unstable/sync";
+import { SymbolFlags } from "typescript/sync";
 import { withCompiler } from "./compiler.js";
 import { Declarations, fileOf } from "./declarations.js";
 import { specModules } from "./package.js";

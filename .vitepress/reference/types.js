@@ -1,13 +1,13 @@
 // @ts-check
 /** The public exports and the fields of the configuration, from the compiler. */
-import { SymbolFlags } from "typescript/unstable/sync";
+import { SymbolFlags } from "typescript/sync";
 import { INDEX, withCompiler } from "./compiler.js";
 import { Declarations } from "./declarations.js";
 import { code, prose, table } from "./markdown.js";
 import { load } from "./package.js";
 
-/** @typedef {import("typescript/unstable/sync").Checker} Checker */
-/** @typedef {import("typescript/unstable/sync").Symbol} CompilerSymbol */
+/** @typedef {import("typescript/sync").Checker} Checker */
+/** @typedef {import("typescript/sync").Symbol} CompilerSymbol */
 
 /**
  * @typedef {object} Export
@@ -45,7 +45,7 @@ export function readExports(specs) {
 }
 
 /**
- * @param {import("typescript/unstable/sync").Project} project
+ * @param {import("typescript/sync").Project} project
  * @param {string} module
  * @returns {Export[]}
  */

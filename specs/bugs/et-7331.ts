@@ -36,7 +36,7 @@ export default {
   real: {
     directory: "etcd",
     map: "raft-map.ts",
-    needs: "Go 1.22 or later",
+    needs: "Go 1.27 or later",
     versions: ["v3.1.1", "v3.1.2"].map((version) => ({
       build: ["go", "build", "-tags", "v31", "-modfile", `${version}.mod`, "-o", "driver"],
       isRepaired: version === "v3.1.2",

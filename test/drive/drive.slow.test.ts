@@ -135,7 +135,7 @@ test("reproduce --real names a missing toolchain, and the bugs that have drivers
   });
   expect([code, stderr.split("\n").at(-2)]).toEqual([
     153,
-    "dscheck: et-7331 --real needs Go 1.22 or later; go was not found",
+    "dscheck: et-7331 --real needs Go 1.27 or later; go was not found",
   ]);
   expect(dscheck(["reproduce", "zk-1419", "--real"]).stderr).toMatch(
     /no driver for zk-1419; it has drivers for .*et-7331/,

@@ -1,4 +1,4 @@
-/** The driver of examples/drivers/hashicorp. It needs Go 1.26, and its first build compiles Go's standard library. */
+/** The driver of examples/drivers/hashicorp. It needs Go 1.27, and its first build compiles Go's standard library. */
 import { execSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, test } from "vitest";

@@ -11,12 +11,12 @@ afterAll(() => scratch.remove());
 
 test("quick: a missing Maven is named in one line", () => {
   scratch.write("jdk/bin/javac", "");
-  const JAVA_HOME = dirname(scratch.write("jdk/release", 'JAVA_VERSION="17.0.2"'));
+  const JAVA_HOME = dirname(scratch.write("jdk/release", 'JAVA_VERSION="25.0.3"'));
   const empty = { PATH: scratch.directory, DSCHECK_DRIVER_CACHE: scratch.directory, JAVA_HOME };
   const { code, stderr } = dscheck(["reproduce", "microraft-joined-read", "--real"], ROOT, empty);
   expect([code, stderr.split("\n").at(-2)]).toEqual([
     153,
-    "dscheck: microraft-joined-read --real needs Maven and a JDK 17 or later; mvn was not found",
+    "dscheck: microraft-joined-read --real needs Maven and a JDK 25 or later; mvn was not found",
   ]);
 });
 

@@ -1,4 +1,4 @@
-/** The driver of examples/drivers/zookeeper. It needs Maven and a JDK 21 or later. */
+/** The driver of examples/drivers/zookeeper. It needs Maven and a JDK 25 or later. */
 import { spawnSync } from "node:child_process";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -12,7 +12,7 @@ const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
 const jdkProgram = (name: string): string =>
-  join(findJdk(21, "this test needs a JDK 21 or later"), "bin", name);
+  join(findJdk(25, "this test needs a JDK 25 or later"), "bin", name);
 
 /** A tuple is the release and its answer. */
 function expectReproduced(id: string, faulty: string, reason: RegExp, [repaired, answer]: readonly string[]) {

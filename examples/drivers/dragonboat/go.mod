@@ -1,7 +1,7 @@
 // Go lets a module import dragonboat's internal packages only if its path is below dragonboat's.
 module github.com/lni/dragonboat/v3/dscheck-driver
 
-go 1.26
+go 1.27
 
 require (
 	github.com/lni/dragonboat/v3 v3.3.8

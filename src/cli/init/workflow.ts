@@ -152,7 +152,7 @@ ${uploadStep(folder)}
 function setUpSteps({ manager, lockFolder }: Location): string {
   return `      - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           package-manager-cache: false # that cache fails without a lock file at the repository's root
 ${manager.setUp.map((command) => runStep(command, lockFolder)).join("\n")}`;
 }

@@ -1,4 +1,4 @@
-// Builds ./driver. Run it in the driver's directory, with Go 1.26:
+// Builds ./driver. Run it in the driver's directory, with Go 1.27:
 //
 //	go run ./build
 //
@@ -88,7 +88,7 @@ func standardLibrary() (string, error) {
 		return "", err
 	}
 	if strings.HasPrefix(env.GOROOT, env.GOMODCACHE+string(filepath.Separator)) {
-		return "", fmt.Errorf("Go allows no overlay of the downloaded toolchain %s; install Go 1.26 itself", env.GOROOT)
+		return "", fmt.Errorf("Go allows no overlay of the downloaded toolchain %s; install Go 1.27 itself", env.GOROOT)
 	}
 	return filepath.Join(env.GOROOT, "src"), nil
 }
@@ -101,7 +101,7 @@ func copyEdited(from, to string, changes []edit) error {
 	for _, change := range changes {
 		pattern := regexp.MustCompile(change.pattern)
 		if count := len(pattern.FindAll(text, -1)); count != 1 {
-			return fmt.Errorf("%s has %d matches of %s instead of 1; use Go 1.26", from, count, pattern)
+			return fmt.Errorf("%s has %d matches of %s instead of 1; use Go 1.27", from, count, pattern)
 		}
 		text = pattern.ReplaceAll(text, []byte(change.replacement))
 	}
