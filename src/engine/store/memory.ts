@@ -160,7 +160,15 @@ export const PART_CHUNK = 1024;
 export const PART_CHUNKS_MAX = 65_536;
 
 function words(bytes: number): Int32Array {
-  return new Int32Array(new SharedArrayBuffer(Math.max(4096, Math.floor(bytes / 4) * 4)));
+  return withTrueLength(new Int32Array(new SharedArrayBuffer(Math.max(4096, Math.floor(bytes / 4) * 4))));
+}
+
+/**
+ * Maglev, the first optimizing compiler of Node.js 26, takes the length of a typed array for a signed integer. So a region
+ * of 2^31 elements or more could seem full. An own property keeps that compiler from reading the length itself.
+ */
+function withTrueLength<Region extends Int32Array | Uint8Array>(region: Region): Region {
+  return region.length < 2 ** 31 ? region : Object.defineProperty(region, "length", { value: region.length });
 }
 
 /** The parts of SharedMemory that decide the size of a savepoint. */
@@ -237,7 +245,7 @@ export function reserveMemory(
     treeEdges: words(powerOfTwoBelow(part(shares.others, 1 * GIB))),
     operations: words(powerOfTwoBelow(part(shares.results, 2 * GIB))),
     renames: words(powerOfTwoBelow(part(shares.results, 2 * GIB))),
-    marks: new Uint8Array(new SharedArrayBuffer(roots.length / 2)),
+    marks: withTrueLength(new Uint8Array(new SharedArrayBuffer(roots.length / 2))),
     nodes: words(Math.min((roots.length / 2) * nodeWords * 4, 16 * GIB)),
     tables: words(tableWords * 4),
     levels: words(LEVELS_MAX * 8),
@@ -269,7 +277,7 @@ export function memoryOf(buffers: MemoryBuffers): SharedMemory {
   const arrayOf = (name: string, region: number | SharedArrayBuffer): unknown => {
     if (typeof region === "number") return region;
     if (name === "stats") return new Float64Array(region);
-    return name === "marks" ? new Uint8Array(region) : new Int32Array(region);
+    return withTrueLength(name === "marks" ? new Uint8Array(region) : new Int32Array(region));
   };
   const entries = Object.entries(buffers).map(([name, region]) => [name, arrayOf(name, region)]);
   return Object.fromEntries(entries) as unknown as SharedMemory;

@@ -1,6 +1,12 @@
 import { existsSync, readdirSync } from "node:fs";
 import { expect, test } from "vitest";
-import { CONTROL, CONTROL_WORDS, STATS } from "../../../src/engine/store/memory.ts";
+import {
+  CONTROL,
+  CONTROL_WORDS,
+  type MemoryBuffers,
+  memoryOf,
+  STATS,
+} from "../../../src/engine/store/memory.ts";
 
 const SEARCH = new URL("../../../src/search/", import.meta.url);
 
@@ -22,4 +28,14 @@ test("no two control words overlap, over the engine and all folders of the searc
   );
   expect(new Set(places).size).toBe(places.length);
   expect(Math.max(...places)).toBeLessThan(CONTROL_WORDS);
+});
+
+test("optimized code compares the length of a region of 8 GiB correctly", () => {
+  const arenaOf = (bytes: number) => memoryOf({ arena: new SharedArrayBuffer(bytes) } as MemoryBuffers);
+  const isFull = new Function("memory", "top", "return top > memory.arena.length");
+  const small = arenaOf(2 ** 20);
+  for (let n = 0; n < 2000; n++) isFull(small, n);
+  // The compiler runs in the background.
+  Atomics.wait(small.arena, 0, 0, 50);
+  expect([isFull(small, 1), isFull(small, 1), isFull(arenaOf(2 ** 33), 1)]).toEqual([false, false, false]);
 });
