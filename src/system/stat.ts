@@ -17,11 +17,21 @@ export function statOf(path: string): Stats | undefined {
 /** Like `statOf`, for a path that dscheck must read. Also throws if it leads through a file, or lacks the permission. */
 export function statOfInput(path: string): Stats | undefined {
   return reading(path, () => {
-    const stat = statSync(path, { throwIfNoEntry: false });
+    const stat = statUnlessMissing(path);
     // `accessSync` would ignore the access lists of Windows.
     if (stat?.isFile()) closeSync(openSync(path, "r"));
     return stat;
   });
+}
+
+/** In Node.js 26, `throwIfNoEntry` also hides that a path leads through a file. */
+function statUnlessMissing(path: string): Stats | undefined {
+  try {
+    return statSync(path);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
+    throw error;
+  }
 }
 
 /** Returns the result of `read`, and converts any error of the system into a UserError. */

@@ -324,11 +324,14 @@ describe("spec files", () => {
         `${path}:3: the file threw an error while loading: TypeError: Cannot read properties of undefined (reading 'length')`,
     ));
 
-  test("a module that throws something that is no error", () =>
-    written(
-      "throw null;\nexport default 1;\n",
-      (path) => `${path}: the file threw an error while loading: the thrown value is null`,
-    ));
+  test("a module that throws something that is no error", () => {
+    // Node.js 26 first prints a line of its own loader.
+    const { code, stderr } = dscheck([scratch.write("wrong.ts", "throw null;\nexport default 1;\n")]);
+    expect(code).toBe(150);
+    expect(stderr).toMatch(
+      /^dscheck: .*wrong\.ts: the file threw an error while loading: the thrown value is null\n$/m,
+    );
+  });
 
   test("a module that never finishes loading", () =>
     written(

@@ -165,7 +165,7 @@ describe("a spec that breaks a rule", () => {
   });
 });
 
-test("a violation whose trace is too deep for the main thread to decode fails the search", async () => {
+test("a violation whose trace may be too deep for the main thread to decode is never lost", async () => {
   const deep = await bundledText(`
     import { defineSpec } from "dscheck";
     import { Map, Range } from "immutable";
@@ -177,9 +177,14 @@ test("a violation whose trace is too deep for the main thread to decode fails th
       m.invariant("Unspent", (s) => s.left(steps) > 0);
       m.action("Step", (s) => s.spend(steps));
     } });`);
-  const { verdict, failure } = await deep.search({ keepGoing: true }).finally(() => deep.dispose());
-  expect(verdict).toBe("failed");
-  expect(failure).toMatchObject({ kind: "system", message: expect.stringContaining("nested too deeply") });
+  const { verdict, failure, violations } = await deep
+    .search({ keepGoing: true })
+    .finally(() => deep.dispose());
+  // The depth that fits on the stack depends on the version of Node.js.
+  if (verdict === "violated")
+    expect(violations.map(({ property }) => property).sort()).toEqual(["Empty", "Unspent", "deadlock"]);
+  else
+    expect(failure).toMatchObject({ kind: "system", message: expect.stringContaining("nested too deeply") });
 });
 
 describe("a thread that ends by itself", () => {

@@ -10,7 +10,16 @@ import { areSelfContained } from "../../spec/source-facts.ts";
 import { specScope } from "../../util/spec-scope.ts";
 import { collectGarbage, freeReserved } from "../system/reserved.ts";
 import { Inbox } from "./inbox.ts";
-import type { Condition, FromHost, HostData, JobOrder, JobPort, JobProgram, ToHost } from "./protocol.ts";
+import {
+  type Condition,
+  type FromHost,
+  type HostData,
+  type JobOrder,
+  type JobPort,
+  type JobProgram,
+  NEVER_LOADED,
+  type ToHost,
+} from "./protocol.ts";
 
 /** Node.js never unloads a module, so each spec leaves its code in the heap. The engine alone needs about 20 MiB. */
 const KEPT_BYTES_MAX = 64 * 2 ** 20;
@@ -73,8 +82,15 @@ async function cleanUp(): Promise<Condition> {
   return heapBytes() > KEPT_BYTES_MAX ? "full" : "clean";
 }
 
-for (let condition: Condition = "clean"; condition === "clean";) {
-  await runNextJob();
-  condition = await cleanUp();
-  send({ condition });
+async function serve(): Promise<void> {
+  for (let condition: Condition = "clean"; condition === "clean";) {
+    await runNextJob();
+    condition = await cleanUp();
+    send({ condition });
+  }
+  process.exitCode = 0;
 }
+
+// A top-level await would give this code too, if a job waits forever. But Node.js would also print a warning.
+process.exitCode = NEVER_LOADED;
+void serve();

@@ -29,3 +29,6 @@ export interface HostData {
   /** The data of the current job, for debuggers and for tests that disturb a search from its spec. */
   job: unknown;
 }
+
+/** The exit code of a thread whose job waits for a promise that never settles. */
+export const NEVER_LOADED = 13;
