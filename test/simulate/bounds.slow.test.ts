@@ -123,5 +123,5 @@ test("a trace only uses a value below which the search is too large", { tags: "c
 
 test("a failure needs nothing if no lower value is searched", () => {
   const report = adviceAfterCoins("expected", AFTER_THREE, "--expect", "violated");
-  expect(report).toContain("Next This trace uses coins=3, keys=1; to check");
+  expect(report).toContain("Next This trace uses coins=3, keys=1. To check");
 });

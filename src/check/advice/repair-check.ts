@@ -3,11 +3,13 @@
  * itself. If that command does not apply, a simulation advises the ordinary search with the lowest bounds.
  */
 
+import { commandFor } from "../../options/check-words.ts";
 import type { CheckedOptions } from "../../options/options.ts";
 import { conclusionOf } from "../../report/conclusion.ts";
 import type { Advice, RunInfo } from "../../report/run-info.ts";
 import type { Needed } from "../../search/methods/simulation-result.ts";
 import type { SearchResult } from "../../search/result.ts";
+import { exhaustiveOptions } from "../../simulate/spent/spent.ts";
 import { type AdvisedCheck, Trials } from "../trials/trials.ts";
 import { diffCommand } from "./diff-command.ts";
 
@@ -23,7 +25,7 @@ export interface RepairRequest extends Pick<AdvisedCheck, "path" | "bundling"> {
   /** The user's options, and those that repeat the failure. */
   readonly asked: CheckedOptions;
   readonly repeating: CheckedOptions;
-  /** False if nobody reads the advice. The command of `diff` takes a thread to find. */
+  /** False unless a terminal gets the advice. The command of `diff` takes a thread to find. */
   readonly isTried: boolean;
   readonly signal: AbortSignal | undefined;
 }
@@ -47,11 +49,17 @@ export async function checkOfRepair(
     return [{ topic: "repair", reason, commands: [diff.command] }];
   }
   if (!needed?.command) return [];
+  const parameters = { ...needed.parameters, ...restored };
+  const search = commandFor(
+    run.file,
+    exhaustiveOptions(run, request.repeating, { ...needed, parameters }),
+    false,
+  );
   return [
     {
       topic: "repair",
       reason: `${start}To check a repair, search exhaustively:`,
-      commands: [needed.command],
+      commands: [search],
     },
   ];
 }

@@ -106,8 +106,7 @@ export function adviserFor(
   /** A check that expects the violation is no request to repair it, and a search on a library is too slow for a trial. */
   function ofRepair({ run, result, options, repeating }: Checked): Promise<Advice[]> {
     const isExpected = options.expect !== null && isMet(options.expect, judgementOf(result));
-    const isRead = options.printsText === true || options.neverPasses === true;
-    const isTried = isRead && !isExpected && run.implementation === undefined;
+    const isTried = options.printsText === true && !isExpected && run.implementation === undefined;
     return checkOfRepair(run, result, { ...spec, asked, repeating, isTried, signal });
   }
 

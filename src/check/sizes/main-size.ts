@@ -112,7 +112,8 @@ async function race(
   ordinary: RunningRow,
   cancelling: AbortSignal,
 ): Promise<EndedRow[]> {
-  const given = { ...fitting("reduce", onlySafety(size)), deadlock: undefined, reduce: true };
+  const { maxStates } = size.options.given;
+  const given = { ...fitting("reduce", onlySafety(size)), deadlock: undefined, reduce: true, maxStates };
   const row: Row = { role: "reduced", options: resized(size, given, {}), standsFor: size };
   const endReduced = new AbortController();
   let patience: number | null = FORECAST.givesWay;

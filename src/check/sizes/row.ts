@@ -93,7 +93,8 @@ export function optionsOfRow(
   parameters: readonly GivenParameter[],
 ): CheckedOptions {
   const { caller, files, texts, holding, printsText, skipsLowering, sizes, search } = asked;
-  const options = checkOptions({ ...decisive(given), maxSeconds: given.maxSeconds }, caller);
+  const { maxSeconds, maxStates } = given;
+  const options = checkOptions({ ...decisive(given), maxSeconds, maxStates }, caller);
   const { workers, others, memoryBytesMax } = search;
   return allowingReduce({
     ...options,

@@ -131,6 +131,9 @@ async function searchBriefly(plain: Subject, changes: Changes): Promise<CheckedS
 }
 
 async function searchRepair(repair: Subject, changes: Changes, bug: CheckedSubject): Promise<CheckedSubject> {
+  // A plain check would find more than the user's `--reduce`.
+  const plain = repair.options.reduce ? await tryRepair(repair, changes, bug) : null;
+  if (plain !== null && !hasStopped(plain)) return plain;
   // `--reduce` says nothing about any other bug, so the ordinary search must not give way to it.
   if (!allowsReduce(bug)) return scheduleSubject(repair, changes, "one");
   const searched = await scheduleSubject(repair, changes, "main");

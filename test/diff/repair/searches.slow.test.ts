@@ -65,7 +65,7 @@ test.each([
     ["trace", "ordinary"],
   ]);
   // The default of a simulation would be another model.
-  expect(report.rows[1].bug.command).toMatch(/top=3 --simulate --repeat/);
+  expect(report.rows[1].bug.command).toMatch(/top=3 --simulate .*--repeat/);
 });
 
 test("walks find a bug that the search does not reach, and sets of states check its repair", {

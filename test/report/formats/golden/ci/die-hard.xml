@@ -53,7 +53,9 @@ npx dscheck specs/classic/die-hard.ts</failure>
     <system-out>Checked   1 property is undecided; --continue checks it
 States    73 generated, 14 distinct, 2 queued; depth 6
 Time      (of this run)
-Next      To see the trace as a diagram:
+Next      To check a repair, make it in a copy, and run:
+            npx dscheck diff specs/classic/die-hard.ts specs/classic/die-hard-repaired.ts --repeat w0.1.5.2.5.1.5
+          To see the trace as a diagram:
             npx dscheck specs/classic/die-hard.ts --report html=trace.html
 Command   npx dscheck specs/classic/die-hard.ts
 Debug     npx dscheck replay specs/classic/die-hard.ts --inspect

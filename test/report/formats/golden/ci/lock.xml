@@ -43,7 +43,9 @@ npx dscheck test/fixtures/lock.ts</failure>
     <testcase name="deadlock" classname="dscheck.lock (enter=weak)" time="0.000" file="test/fixtures/lock.ts"/>
     <system-out>States    19 generated, 7 distinct, 0 queued; depth 4
 Time      (of this run)
-Next      To see the trace as a diagram:
+Next      To check a repair, make it in a copy, and run:
+            npx dscheck diff test/fixtures/lock.ts test/fixtures/lock-repaired.ts --repeat t0.0.1.4.7
+          To see the trace as a diagram:
             npx dscheck test/fixtures/lock.ts --report html=trace.html
 Command   npx dscheck test/fixtures/lock.ts
 Debug     npx dscheck replay test/fixtures/lock.ts --inspect

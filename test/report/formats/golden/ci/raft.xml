@@ -103,7 +103,9 @@ npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --one-mod
     </testcase>
     <system-out>States    1,864 generated, 872 distinct, 488 queued; depth 7
 Time      (of this run)
-Next      To see the trace as a diagram:
+Next      To check a repair, run:
+            npx dscheck diff specs/raft.ts --set old:bug=vote-not-persisted --set restart=1 --set new:bug=none --property ElectionSafety --repeat w0.0.4.f.1f.2.9.e
+          To see the trace as a diagram:
             npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --one-model --property ElectionSafety --report html=trace.html
 Command   npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --one-model --property ElectionSafety
 Debug     npx dscheck replay specs/raft.ts --inspect

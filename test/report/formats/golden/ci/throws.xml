@@ -40,7 +40,9 @@ npx dscheck throws.ts</error>
     <system-out>Checked   1 property is undecided; --continue checks it
 States    3 generated, 2 distinct, 0 queued; depth 1
 Time      (of this run)
-Next      To see the trace as a diagram:
+Next      To check a repair, make it in a copy, and run:
+            npx dscheck diff throws.ts throws-repaired.ts --repeat w0.0.1
+          To see the trace as a diagram:
             npx dscheck throws.ts --report html=trace.html
 Command   npx dscheck throws.ts
 Debug     npx dscheck replay throws.ts --inspect
