@@ -43,6 +43,7 @@ export interface EditedSpec {
   readonly properties: readonly Change[];
   /** The names of those that are only rearranged. */
   readonly rearranged: readonly string[];
+  readonly hasSameActions: boolean;
   /** The properties that the checks of the base select. */
   readonly selected: readonly string[];
   /** The new name of each renamed property. */
@@ -206,6 +207,7 @@ async function modelChanges(pairs: readonly CheckPair[], base: BaseConfig): Prom
         rearranged: declared
           .filter((one) => isEditedProperty(one) && one.isRearranged)
           .map(({ name }) => name),
+        hasSameActions: declared.every(({ kind }) => !kind.endsWith("action")),
         selected: [...new Set(olds.flatMap((one) => one.selected))],
         renamed: renamingIn(declared),
         former,

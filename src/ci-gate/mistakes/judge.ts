@@ -17,6 +17,7 @@ import { baseCatalogue } from "./base-catalogue.ts";
 import { countsOf, type MutantCounts, type TriedCounts, violatedBy } from "./counts.ts";
 import { changeOfEmptied, changeOfLost, lostMistake } from "./lost-mistake.ts";
 import { untestedProperties } from "./rewritten-rules.ts";
+import { hasSameSearch } from "./same-search.ts";
 import { checksOf, isProbed, type Trial, withTrial } from "./trial.ts";
 import { firstLost, lostBy } from "./whole-checks.ts";
 
@@ -71,7 +72,11 @@ async function judge(trial: Trial): Promise<JudgedEdit<TriedCounts>> {
   const catalogue = await baseCatalogue(comparison.old, probed.old, run);
   const mistakes = comparison.paired(catalogue);
   const names = edited.properties.map(({ name }) => name);
-  const judgements = await judgeProperties(comparison, mistakes, { names, rearranged: edited.rearranged });
+  const rearranged = [...edited.rearranged];
+  // If no rule has changed, another formula cannot hide a bug of this very change. So mutants may clear it too.
+  for (const name of edited.hasSameActions ? names : [])
+    if (!rearranged.includes(name) && (await hasSameSearch(trial, name))) rearranged.push(name);
+  const judgements = await judgeProperties(comparison, mistakes, { names, rearranged });
   const changes: Change[] = [];
   for (const one of edited.properties)
     changes.push(await withJudgement(trial, one, judgements.get(one.name)!));

@@ -1,16 +1,17 @@
 /**
- * Judges a property whose mistakes all lie in edited code. No mutant then shows that it still guards anything, and such an
- * edit is the likeliest to hide a bug. So it passes only if the searches of both versions have the same states and steps.
+ * Judges an unedited property that caught mistakes in code that is now edited. Such an edit is the likeliest to hide a bug.
+ *
+ * The rule: unless the searches of both versions have the same states and steps, the property must still catch a mistake of
+ * the unedited code, and in a small model also a mutant of the new code.
  */
 import type { Change } from "../../diff/outline/change.ts";
-import type { Catalogue } from "../../mutate/evidence/catalogue.ts";
-import type { PairedMistake } from "../../mutate/evidence/comparison.ts";
+import type { Catalogue, Mistake } from "../../mutate/evidence/catalogue.ts";
+import { type Comparison, hasSteps, type PairedMistake } from "../../mutate/evidence/comparison.ts";
 import { mutantTextOf } from "../../mutate/evidence/mutant-text.ts";
-import { judgementOf } from "../../report/conclusion.ts";
+import type { Failure } from "../../mutate/evidence/witness.ts";
 import { displayPath } from "../../system/paths.ts";
-import { extraRow, throwIfEnded } from "../change/finished-checks.ts";
-import type { CiRow } from "../gate-text.ts";
 import { violatedBy } from "./counts.ts";
+import { hasSameSearch } from "./same-search.ts";
 import type { Trial } from "./trial.ts";
 
 export async function untestedProperties(
@@ -19,22 +20,62 @@ export async function untestedProperties(
   paired: readonly PairedMistake[],
 ): Promise<Change[]> {
   const { comparison, edited } = trial;
-  const [tested, changes] = [violatedBy(paired), [] as Change[]];
-  for (const name of violatedBy(catalogue.mistakes)) {
-    const mistake = catalogue.mistakes.find((one) => violatedBy([one]).includes(name))!;
+  const ofEditedCode = catalogue.mistakes.filter(({ mutant }) => !comparison.partners.has(mutant));
+  const changes: Change[] = [];
+  for (const name of violatedBy(ofEditedCode)) {
+    const mistake = ofEditedCode.find((one) => violatedBy([one]).includes(name))!;
     const isGoal = mistake.witnesses.some((one) => one.name === name && one.isGoal);
-    if (isGoal || tested.includes(name) || edited.properties.some((one) => one.name === name)) continue;
     const failure = comparison.failureNow({ kind: "property", name });
-    const isChecked = (await comparison.now.models(failure)).length > 0;
-    if (!isChecked || (await hasSameSearch(trial, failure.name))) continue;
-    const { line } = mutantTextOf(comparison.old.mutants[mistake.mutant]);
-    changes.push(changeOf(trial, failure.name, line));
+    if (isGoal || edited.properties.some((one) => one.name === name)) continue;
+    if ((await comparison.now.models(failure)).length === 0) continue;
+    const hasOthers = violatedBy(paired).includes(name);
+    if (hasOthers && (await mayGuardNewCode(comparison, failure))) continue;
+    if ((await hasSameSearch(trial, failure.name)) && (await hasSameStates(comparison, ofEditedCode, name)))
+      continue;
+    changes.push(changeOf(trial, failure.name, mistake, hasOthers));
   }
   return changes;
 }
 
-function changeOf({ probed, run }: Trial, name: string, line: number): Change {
+/** False only if the models are small, and no mutant of the new code has the failure in a whole search. */
+async function mayGuardNewCode({ now, partners }: Comparison, failure: Failure): Promise<boolean> {
+  const kept = new Set(partners.values());
+  const added = (await now.mutantsOfRules()).filter((mutant) => !kept.has(mutant));
+  for (const model of await now.models(failure)) {
+    if ((await now.sizeOf(model)) === null) return true;
+    for (const inRules of added)
+      if ((await now.seek({ model, inRules }, failure)).witnesses.length > 0) return true;
+  }
+  return false;
+}
+
+/** An edit may keep all counts, and still store other values. So this compares the states along the steps of each mistake. */
+async function hasSameStates(
+  comparison: Comparison,
+  mistakes: readonly Mistake[],
+  name: string,
+): Promise<boolean> {
+  const witnesses = mistakes.flatMap(({ witnesses }) => witnesses.filter((one) => one.name === name));
+  for (const witness of witnesses.filter(hasSteps)) {
+    const [model] = await comparison.modelsFor(witness, comparison.failureNow(witness));
+    const before = await comparison.old.take({ model: witness.model, inRules: null }, "first", witness.steps);
+    const after = await comparison.now.take({ model, inRules: null }, "first", witness.steps);
+    if (before === null || before.hash !== after?.hash) return false;
+  }
+  return true;
+}
+
+function changeOf(
+  { comparison, probed, run }: Trial,
+  name: string,
+  { mutant }: Mistake,
+  hasOthers: boolean,
+): Change {
   const file = displayPath(probed.now[0].path);
+  const place = `line ${mutantTextOf(comparison.old.mutants[mutant]).line} in ${run.base.revision}`;
+  const finding = hasOthers
+    ? `it caught a mistake at ${place}, and catches no mutant of the code that is there now`
+    : `each mistake that it caught lies in edited code, such as ${place}`;
   return {
     kind: "property",
     name,
@@ -43,29 +84,6 @@ function changeOf({ probed, run }: Trial, name: string, line: number): Change {
     within: [file],
     location: { file, line: 1, column: 1 },
     isWeaker: true,
-    evidence: `Its code is the same, but each mistake that it caught lies in edited code, such as line ${line} in ${run.base.revision}, and no search shows the same states and steps. Make sure that it still guards that code.`,
+    evidence: `Its code is the same, but ${finding}. No search shows the same states and steps, so make sure that it still guards that code.`,
   };
-}
-
-/** Whether some ordinary search decides the property in both versions, and all such searches count the same. */
-async function hasSameSearch({ edited, run }: Trial, name: string): Promise<boolean> {
-  let isShown = false;
-  for (const { old, now } of edited.pairs) {
-    const row = run.rows.find(({ index }) => index === now?.index);
-    const decides = row?.input?.result.properties.some((one) => one.name === name && one.verdict === "holds");
-    if (old === null || !decides || countsOf(row!) === null) continue;
-    const inBase = await run.base.config!.inBase(() => extraRow(old, run));
-    throwIfEnded(run);
-    if (countsOf(inBase) !== countsOf(row!)) return false;
-    isShown = true;
-  }
-  return isShown;
-}
-
-/** Returns null unless an ordinary search has seen all states. Actions may have been renamed, so their names are left out. */
-function countsOf({ input }: CiRow): string | null {
-  if (input === null || input.result.reduce?.applied || !judgementOf(input.result).sawAll) return null;
-  const { distinct, generated, depth } = input.result.states;
-  const enabled = Object.values(input.result.coverage.actions).map((one) => one.enabled);
-  return JSON.stringify([distinct, generated, depth, enabled.sort((a, b) => a - b)]);
 }

@@ -3,7 +3,7 @@
  *
  * The rule: a property must still catch each mistake that it caught, and no later. But mutants are only a sample of the
  * mistakes, so they give no evidence that another formula is as strong: a new exemption may hide only a bug of this very
- * change. They clear a property only if it is rearranged, and if they test that rearrangement: for each mutant of the
+ * change. They clear a property only if it is rearranged or the rules are unchanged, and if they test the edit: for each mutant of the
  * removed or added code, a mistake must escape, or the correct spec must fail.
  */
 import type { PlacedMutant } from "../read-mutants.ts";

@@ -6,7 +6,7 @@ import { mutantTextOf } from "./mutant-text.ts";
 export function judgementInWords(judgement: PropertyJudgement): string {
   switch (judgement.outcome) {
     case "kept":
-      return `It is only rearranged, and still catches ${allMistakes(judgement.count)}.`;
+      return `It still catches ${allMistakes(judgement.count)}, and these test each part of its edit.`;
     case "rewritten":
       return `It still catches ${allMistakes(judgement.count)}. But its text decides, because mutants cannot show that another formula is as strong.`;
     case "unviolated":

@@ -40,6 +40,7 @@ test.for<[string, Edit]>([
     "a variable that is set first",
     [withCell("logged"), ["done.set(stored", "done.set(logged, mine).set(stored"]],
   ],
+  ["an equal formula over unchanged rules", [[PROPERTY, "after.get(stored) >= before.get(stored)"]]],
   [
     "a second way to the goal",
     [
