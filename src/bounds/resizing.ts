@@ -66,13 +66,12 @@ interface Classified extends Pick<Resizing, "name" | "value" | "limits"> {
 export function resizingsOf(spec: Spec, given: SizedModel): Resizing[] {
   const names = [...new Set([...Object.keys(given.parameters), ...impliedFaults(given)])];
   const integers = names.filter((name) => spec.parameterNamed(name)?.type === "integer");
-  const all = withCluster(
-    integers.map((name) => classified(spec, given, name)),
-    given,
-  );
-  const others = all.filter(({ role, value }) => role === null && value !== 0).map(({ name }) => name);
+  const first = integers.map((name) => classified(spec, given, name));
+  const others = first.filter(({ role, value }) => role === null && value !== 0).map(({ name }) => name);
   const sizes = new Sizes(spec, given.parameters, given.model);
-  const tiedTo = others.find((name) => sizes.mayBeQuorum(name));
+  const quorums = others.filter((name) => sizes.mayBeQuorum(name));
+  const [tiedTo] = quorums;
+  const all = withCluster(first, given, Math.min(...quorums.map((name) => Number(given.parameters[name]))));
   const needNodes = [...others, ...all.filter(isLastingFault).map(({ name }) => name)];
   const isFree = others.length === 0 && !hasWord("byzantineQuorum()");
   const resizings: Resizing[] = [];
@@ -142,8 +141,8 @@ function changedLimits(given: SizedModel, other: SizedModel): string[] {
   );
 }
 
-/** One member does for a set of clients. It does not for the largest set, or for one whose members may fail. */
-function withCluster(all: readonly Classified[], { model }: SizedModel): Classified[] {
+/** One member does for a set of clients. It does not for the largest set, for one whose members may fail, or for one that may form a `quorum`. */
+function withCluster(all: readonly Classified[], { model }: SizedModel, quorum: number): Classified[] {
   const largest = Math.max(...model.idSets.map(({ size }) => size), ...all.map(({ idCount }) => idCount));
   const hasNodes = all.some(({ name }) => name === "nodes");
   const hasOwnFaults = model.actions.some(
@@ -151,6 +150,7 @@ function withCluster(all: readonly Classified[], { model }: SizedModel): Classif
   );
   const isCluster = ({ name, idCount, sets }: Classified): boolean =>
     name === "nodes" ||
+    idCount >= quorum ||
     (!hasNodes && (idCount === largest || hasOwnFaults)) ||
     model.appliedFaults.some(({ nodes }) => sets.some((set) => set === nodes));
   return all.map((one) => (one.role === "ids" && isCluster(one) ? { ...one, role: "cluster" } : one));

@@ -8,10 +8,12 @@
  */
 
 import { beforeEdits } from "../sanitizer/lint/edits.ts";
-import { type Node, parseJavaScript, partsOf } from "../sanitizer/lint/syntax.ts";
+import { ParsedModule } from "../sanitizer/lint/parsed-module.ts";
+import { type Node, partsOf } from "../sanitizer/lint/syntax.ts";
 import type { Printed } from "../sanitizer/printed.ts";
 import { type SourceLocation, TEMPORAL_KINDS } from "../spec/model/definitions.ts";
 import type { Model } from "../spec/model/model.ts";
+import { type Helper, laterWrites } from "./later-writes.ts";
 import { changedPairs, changeOf } from "./paired.ts";
 
 export interface DeclaredText {
@@ -32,7 +34,8 @@ export function declaredTexts(file: string, { text, shifts }: Printed, model: Mo
       : [],
   );
   const declared: DeclaredText[] = [];
-  const program = parseJavaScript(text);
+  const module = new ParsedModule(text, []);
+  const { program } = module;
   const callAt = (node: Node, at: number): Node | null => {
     for (const part of partsOf(node))
       if (part.start <= at && at < part.end) {
@@ -46,16 +49,20 @@ export function declaredTexts(file: string, { text, shifts }: Printed, model: Mo
     if (call !== null) declared.push({ kind, name, text: text.slice(call.start, call.end) });
   }
   const hasDeclaration = ({ start, end }: Node): boolean => offsets.some(({ at }) => start <= at && at < end);
+  const helpers: Helper[] = [];
   const addHelpers = (node: Node): void => {
     const name = nameOf(node);
-    if (name !== null && !hasDeclaration(node))
-      declared.push({ kind: "helper", name, text: text.slice(node.start, node.end) });
+    if (name !== null && !hasDeclaration(node)) helpers.push({ name, node });
     // Do not descend into a declaration: its whole text is already in the list.
     else if (node.type !== "CallExpression" || !offsets.some(({ at }) => isCalledAt(node, at)))
       for (const part of partsOf(node)) addHelpers(part);
   };
   addHelpers(program);
-  return declared;
+  const pieces = [
+    ...helpers.map(({ name, node }) => ({ name, text: module.textOf(node) })),
+    ...laterWrites(module, helpers, hasDeclaration),
+  ];
+  return [...declared, ...pieces.map((piece) => ({ kind: "helper", ...piece }))];
 }
 
 function isCalledAt(node: Node, at: number): boolean {

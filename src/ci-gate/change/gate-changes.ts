@@ -4,12 +4,13 @@
  */
 import { isAbsolute } from "node:path";
 import type { Change, Difference } from "../../diff/outline/change.ts";
-import { formerNames, withFormerNames } from "../../diff/outline/renaming.ts";
+import { formerNames, halfRenamed, withFormerNames } from "../../diff/outline/renaming.ts";
 import {
   declarationChanges,
   expectationChanges,
   isEditedProperty,
   renamingIn,
+  rewordedProperties,
   selectionChanges,
   settingChanges,
   switchedChecks,
@@ -43,7 +44,8 @@ export interface EditedSpec {
   readonly properties: readonly Change[];
   /** The names of those that are only rearranged. */
   readonly rearranged: readonly string[];
-  readonly hasSameActions: boolean;
+  /** The names of those that read no further parameter, if no action has changed. */
+  readonly reworded: readonly string[];
   /** The properties that the checks of the base select. */
   readonly selected: readonly string[];
   /** The new name of each renamed property. */
@@ -166,12 +168,12 @@ async function modelChanges(pairs: readonly CheckPair[], base: BaseConfig): Prom
   }
   const outlinesFor = (checks: readonly CiCheck[]): CheckOutline[] => checks.map((one) => outlines.get(one)!);
   const former = formerNames(outlinesFor(before), outlinesFor(after));
+  const declarationsIn = (checks: readonly CiCheck[]) =>
+    outlinesFor(checks).flatMap((one) => one.declarations);
+  const stale = halfRenamed(declarationsIn(before), declarationsIn(after));
   for (const check of after) outlines.set(check, withFormerNames(outlines.get(check)!, former));
   const [olds, news] = [before, after].map(outlinesFor);
-  const declared = declarationChanges(
-    olds.flatMap((one) => one.declarations),
-    news.flatMap((one) => one.declarations),
-  );
+  const declared = declarationChanges(declarationsIn(before), declarationsIn(after));
   const kept = pairs.flatMap(({ old, now }) =>
     old === null || now === null ? [] : { check: now, from: outlines.get(old)!, to: outlines.get(now)! },
   );
@@ -179,7 +181,7 @@ async function modelChanges(pairs: readonly CheckPair[], base: BaseConfig): Prom
     inSpec(one, location),
   );
   const others = [
-    ...(await dataChanges(before[0], after[0], base)).map((one) => inSpec(one)),
+    ...[...stale, ...(await dataChanges(before[0], after[0], base))].map((one) => inSpec(one)),
     ...kept.flatMap(({ check, from, to }) =>
       inCheck(check, [
         ...selectionChanges(from, to, declared),
@@ -207,7 +209,7 @@ async function modelChanges(pairs: readonly CheckPair[], base: BaseConfig): Prom
         rearranged: declared
           .filter((one) => isEditedProperty(one) && one.isRearranged)
           .map(({ name }) => name),
-        hasSameActions: declared.every(({ kind }) => !kind.endsWith("action")),
+        reworded: rewordedProperties(declared, olds, news),
         selected: [...new Set(olds.flatMap((one) => one.selected))],
         renamed: renamingIn(declared),
         former,

@@ -74,7 +74,7 @@ async function judge(trial: Trial): Promise<JudgedEdit<TriedCounts>> {
   const names = edited.properties.map(({ name }) => name);
   const rearranged = [...edited.rearranged];
   // If no rule has changed, another formula cannot hide a bug of this very change. So mutants may clear it too.
-  for (const name of edited.hasSameActions ? names : [])
+  for (const name of edited.reworded)
     if (!rearranged.includes(name) && (await hasSameSearch(trial, name))) rearranged.push(name);
   const judgements = await judgeProperties(comparison, mistakes, { names, rearranged });
   const changes: Change[] = [];

@@ -9,7 +9,7 @@
 import { type FormerNames, stateName } from "../../mutate/evidence/former-names.ts";
 import { type Node, parseJavaScript, partsOf } from "../../sanitizer/lint/syntax.ts";
 import { addTo, firstByKey } from "../../util/maps.ts";
-import type { Declaration, Outline } from "./change.ts";
+import type { Declaration, Difference, Outline } from "./change.ts";
 
 type Group = readonly string[];
 
@@ -71,6 +71,28 @@ function replacedNames(before: readonly Declaration[], after: readonly Declarati
       if (now.names[at] !== name) addTo(replaced, now.names[at], name);
   }
   return replaced;
+}
+
+/**
+ * Returns the properties that still use a name which the actions have given up for a new one. A comparison with such a string
+ * is now always false, although the property is unedited.
+ */
+export function halfRenamed(before: readonly Declaration[], after: readonly Declaration[]): Difference[] {
+  const isAction = ({ kind }: Declaration): boolean => kind.endsWith("action");
+  const known = new Set(before.flatMap(({ names }) => names));
+  const kept = new Set(after.filter(isAction).flatMap(({ names }) => names));
+  const givenUp = [...replacedNames(before.filter(isAction), after.filter(isAction))].flatMap(
+    ([name, olds]) => (known.has(name) ? [] : olds.flatMap((old) => (kept.has(old) ? [] : { old, name }))),
+  );
+  const properties = firstByKey(
+    after.filter(({ kind }) => kind === "property"),
+    ({ name }) => name,
+  );
+  return properties.flatMap(({ name, names }) => {
+    const stale = givenUp.find(({ old }) => names.includes(old));
+    const detail = stale && `it still uses "${stale.old}", where the actions now have "${stale.name}"`;
+    return detail ? { kind: "meaning of", name, change: "changed" as const, detail, isWeaker: true } : [];
+  });
 }
 
 /** Returns an outline of the new version under the names of the old one. Declarations keep their own names. */

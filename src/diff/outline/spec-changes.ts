@@ -70,6 +70,25 @@ export function isEditedProperty({ kind, change, isWeaker }: Difference): boolea
   return kind === "property" && change === "changed" && isWeaker;
 }
 
+/** Returns the edited properties if no action has changed. A further parameter could switch one off in another model. */
+export function rewordedProperties(
+  changes: readonly Difference[],
+  before: readonly Outline[],
+  after: readonly Outline[],
+): string[] {
+  if (changes.some(({ kind }) => kind.endsWith("action"))) return [];
+  const parametersOf = (property: string, outlines: readonly Outline[]): string[] =>
+    outlines.flatMap(({ declarations, parameters }) =>
+      declarations.flatMap(({ kind, name, names }) =>
+        kind === "property" && name === property ? names.filter((one) => parameters.has(one)) : [],
+      ),
+    );
+  return changes
+    .filter(isEditedProperty)
+    .map(({ name }) => name)
+    .filter((name) => parametersOf(name, after).every((one) => parametersOf(name, before).includes(one)));
+}
+
 /** Returns the new name of each renamed property. */
 export function renamingIn(changes: readonly DeclarationChange[]): Map<string, string> {
   return new Map(

@@ -5,6 +5,7 @@ import { withValues } from "../../options/changes.ts";
 import { comparisonSentences } from "../../report/difference.ts";
 import { inNotation } from "../../report/notation.ts";
 import { effectRows } from "../../report/text/trace-text.ts";
+import type { EffectDifference } from "../../step/trace.ts";
 import { interrupted } from "../../system/interrupt.ts";
 import type { RepairCause } from "./repair-report.ts";
 import type { Changes, CheckedSubject, Subject } from "./subject.ts";
@@ -23,12 +24,19 @@ export async function causeOf(
   const [{ comparison, trace }] = compared.violations;
   if (comparison === undefined || !("step" in comparison)) return null;
   const { step } = comparison;
+  const historyOf = (effect: EffectDifference): string | undefined =>
+    run.declared.variables.find(
+      ({ name, role }) => role === "history" && "path" in effect && name === /^[^.[]*/.exec(effect.path)![0],
+    )?.name;
+  const histories = comparison.effects.map(historyOf);
+  const isOfHistories = histories.length > 0 && histories.every((name) => name !== undefined);
   return inNotation(run, () => {
     const rows = effectRows(trace[step], trace[step - 1], run.networks, true);
     return {
       step,
       story: comparisonSentences(comparison, trace),
       effects: [...rows.messages, ...rows.changes],
+      ...(isOfHistories && { histories: [...new Set(histories)] }),
     };
   });
 }

@@ -12,7 +12,7 @@ import { isTemporal } from "../../report/lasso.ts";
 import { listed } from "../../report/layout.ts";
 import { isOfProperty } from "../../step/trace.ts";
 import type { Declaration, Difference, Outline } from "../outline/change.ts";
-import { formerNames, withFormerNames } from "../outline/renaming.ts";
+import { formerNames, halfRenamed, withFormerNames } from "../outline/renaming.ts";
 import {
   type DeclarationChange,
   declarationChanges,
@@ -68,6 +68,7 @@ export async function doubtsAbout(pair: Pair, values: RowValues, checks: BothChe
   const renamed = renamingIn(differences);
   const certain = [
     ...weaker.filter((one) => !(isEditedProperty(one) && one.isRearranged)).map(inWords),
+    ...halfRenamed(before.declarations, written.declarations).map(inWords),
     ...expectationChanges(before, after).flatMap(({ name }) =>
       isDisabled(name) ? `${name} is never enabled, and now has expected: false` : [],
     ),

@@ -81,6 +81,8 @@ export interface RepairCause {
   readonly story: readonly string[];
   /** The messages and changes of the step in the bug, such as `["server[n1].term", "1 -> 2"]`. */
   readonly effects: readonly (readonly string[])[];
+  /** Set if the versions differ in this step only in these histories. */
+  readonly histories?: readonly string[];
 }
 
 export interface RepairTable {
@@ -125,6 +127,9 @@ export const OF_LOWERING = {
   progress: "the same steps do not fail with the given budgets",
   nodes: "a correct protocol may fail with so few nodes",
 };
+
+/** The value of `unrelated` for a goal that the bug may or may not reach. */
+export const GOAL_UNKNOWN = "the search of the bug for that goal has stopped";
 
 export function isCounted({ repair, doubt }: RepairRow): boolean {
   if (repair === null || repair.search === "walks" || repair.search === "trace") return false;

@@ -10,6 +10,7 @@ import { withValues } from "../../options/changes.ts";
 import { withSelection } from "../../options/options.ts";
 import { isOfAction, isOfProperty, type Violation } from "../../step/trace.ts";
 import { isPackaged } from "../../system/packaged.ts";
+import { GOAL_UNKNOWN } from "./repair-report.ts";
 import { hasStopped, isOfLiveness, isOfSafety, WALK_STATES } from "./searches.ts";
 import {
   type BothChecked,
@@ -66,8 +67,9 @@ export async function whyGoalsUnrelated(
     result.properties.some(
       ({ name, verdict }) => name === goal && !["reached", "not-checked"].includes(verdict),
     );
+  if (!goals.every(isMissed)) return null;
   // This search may have ended early, at a limit or at an error of the bug. Then nothing shows that the repair lost a goal.
-  return goals.every(isMissed) ? "neither did the check of the bug" : null;
+  return result.stopped === null ? "neither did the check of the bug" : GOAL_UNKNOWN;
 }
 
 /** Returns the parameters that select the packaged spec, if that spec has the repair's failure; else null. */

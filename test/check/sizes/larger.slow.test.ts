@@ -91,6 +91,16 @@ test("the nodes do not rise beside an integer that may be a quorum, and the row 
   });
 });
 
+test("neither does a second set of ids that may form the quorum", () => {
+  writeSpec({
+    safe: "2 * p.quorum > p.acceptors",
+    parameters:
+      'quorum: integer({ default: 2, meaning: "votes" }), acceptors: integer({ default: 3, meaning: "acceptors" }),',
+    model: 'm.scalarset("acceptor", p.acceptors);',
+  });
+  expect(rowsOf("--set", "steps=2").code).toBe(0);
+});
+
 test("a size that the spec's assumptions exclude has no row", () => {
   writeSpec({ fields: 'assumptions: [{ holds: (p) => p.nodes + p.steps < 7, meaning: "small" }],' });
   expect(rowsOf().rows).toEqual(["holds nodes=3", "holds nodes=3, steps=3", "holds nodes=4"]);

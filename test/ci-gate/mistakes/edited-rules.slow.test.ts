@@ -9,9 +9,11 @@ import { configOf, queueRepository } from "../queue.ts";
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
-const LOCK = readFileSync(join(ROOT, "specs/first/lock-service.ts"), "utf8");
+const LOCK = readFileSync(join(ROOT, "specs/first/lock-service.ts"), "utf8")
+  .replace("const net =", "let slack = 0; $&")
+  .replace("<= after.get(stored)", "$& + slack");
 const WRITE = "return p.fencing && mine < s.get(stored) ? done : done.set(stored, mine);";
-const PROPERTY = "before.get(stored) <= after.get(stored)";
+const PROPERTY = "before.get(stored) <= after.get(stored) + slack";
 
 type Edit = readonly (readonly [from: string | RegExp, to: string])[];
 
@@ -40,7 +42,7 @@ test.for<[string, Edit]>([
     "a variable that is set first",
     [withCell("logged"), ["done.set(stored", "done.set(logged, mine).set(stored"]],
   ],
-  ["an equal formula over unchanged rules", [[PROPERTY, "after.get(stored) >= before.get(stored)"]]],
+  ["an equal formula over unchanged rules", [[PROPERTY, "after.get(stored) + slack >= before.get(stored)"]]],
   [
     "a second way to the goal",
     [
@@ -74,6 +76,11 @@ test.for<[string, Edit, Partial<Change>]>([
       [PROPERTY, PROPERTY.replaceAll("stored", "highest")],
     ],
     { kind: "property", name: "NoStaleWrite" },
+  ],
+  [
+    "a variable of a property that is assigned again",
+    [["let slack = 0;", "$& if (p.grants > 2) slack += 9;"]],
+    { kind: "property", name: "NoStaleWrite", detail: "through slack" },
   ],
   [
     "an action that need no longer run",

@@ -1,7 +1,7 @@
 /** A new name stands for an old one only if it has taken that name's place. */
 import { expect, test } from "vitest";
-import type { Outline } from "../../../src/diff/outline/change.ts";
-import { formerNames, nameGroupsIn } from "../../../src/diff/outline/renaming.ts";
+import type { Declaration, Outline } from "../../../src/diff/outline/change.ts";
+import { formerNames, halfRenamed, nameGroupsIn } from "../../../src/diff/outline/renaming.ts";
 import { Shapes } from "../../../src/diff/outline/shape.ts";
 
 function outlineOf(data: string, formula: string): Outline {
@@ -64,4 +64,16 @@ test.for<[string, string, string, Record<string, string>]>([
   ],
 ])("%s", ([, data, formula, former]) => {
   expect(Object.fromEntries(formerNames([BEFORE], [outlineOf(data, formula)]))).toEqual(former);
+});
+
+test("a string that only the actions have renamed changes the meaning of a property", () => {
+  const using = (inAction: string, inProperty: string) =>
+    [
+      { kind: "action", name: "Read", shape: "a", names: [inAction] },
+      { kind: "property", name: "Mutex", shape: "p", names: [inProperty] },
+    ] as unknown as Declaration[];
+  expect(halfRenamed(using("read", "read"), using("reading", "read"))).toMatchObject([
+    { name: "Mutex", isWeaker: true },
+  ]);
+  expect(halfRenamed(using("read", "read"), using("reading", "reading"))).toEqual([]);
 });

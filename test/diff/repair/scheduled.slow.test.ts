@@ -93,3 +93,14 @@ test("a repair that only disables an action, and no longer expects it, is no evi
     expect.stringContaining("now has expected: false"),
   ]);
 });
+
+test("the verdict says if a repair changes only a history", () => {
+  const spec = specOf(
+    "",
+    `const on = m.cell("on", false);
+    const wasOn = m.history("wasOn", false, (_, now: boolean) => now);
+    m.action("Flip", (s) => s.set(on, !s.get(on)).record(wasOn, p.bug));
+    m.invariant("Off", (s) => !s.get(wasOn));`,
+  );
+  expect(afterAdvice(spec, 12).stdout.replaceAll(/\s+/g, " ")).toContain("ONLY THE HISTORY wasOn");
+});

@@ -2,6 +2,7 @@
 
 import type { BugRow, SizeOfTable } from "../../../diff/repair/growth.ts";
 import {
+  GOAL_UNKNOWN,
   isCounted,
   OF_LOWERING,
   type RepairCause,
@@ -152,7 +153,10 @@ function caveatsOf(report: RepairReport): string[] {
   const switched = inCounted((row) => row.switchedChecks);
   const texts = loweringInWords(report);
   if (
-    rows.some(({ unrelated }) => unrelated !== undefined && !Object.values(OF_LOWERING).includes(unrelated))
+    rows.some(
+      ({ unrelated }) =>
+        unrelated !== undefined && ![...Object.values(OF_LOWERING), GOAL_UNKNOWN].includes(unrelated),
+    )
   )
     texts.push(
       "A failure that both versions share was not counted. If it is the bug, the repair is wrong. Otherwise leave it out with --property or --no-deadlock of dscheck diff.",
@@ -173,6 +177,11 @@ function caveatsOf(report: RepairReport): string[] {
     texts.push(
       "NO MUTANT of the repair had the bug's failure in a short search. Make sure that the check can still fail.",
     );
+  const histories = counted.length === 0 ? [] : rows.flatMap(({ cause }) => cause?.histories ?? []);
+  if (histories.length > 0)
+    texts.push(
+      `In the faulty step, the repair changes ONLY THE HISTORY ${listed(histories)}. Make sure that it does not just stop recording.`,
+    );
   if (switched.length > 0)
     texts.push(
       `A parameter that differs between the versions is read by ${listed(switched)}. Make sure that the repair does not just check less.`,
@@ -181,7 +190,7 @@ function caveatsOf(report: RepairReport): string[] {
     texts.push("To finish a stopped search, run its command, which has no limit on time or states.");
   if (repaired === null && rows.some(({ bug, repair }) => (repair ?? bug).isUndecided))
     texts.push("To see why a property is undecided, run the command of its row.");
-  if (repaired === null && rows.some(({ bug }) => hasMetLimit(bug)))
+  if (repaired === null && rows.some(({ bug, unrelated }) => hasMetLimit(bug) || unrelated === GOAL_UNKNOWN))
     texts.push("To look further for the bug, raise the limit on time or states, or give higher budgets.");
   if (refusedSizes.length > 0) texts.push(`The spec does not accept ${sizesInWords(report, refusedSizes)}.`);
   texts.push(...notCheckedInWords(report), ...assumedInWords(inCounted((row) => row.repair!.assumed)));
