@@ -151,3 +151,16 @@ test("any other number that the command names may fit only the main size, so the
     rows: ["holds nodes=4, f=1", "holds nodes=4, steps=3"],
   });
 });
+
+test('a row with a number settles the doubt that "any" may differ from a number', () => {
+  const parts = {
+    parameters: 'restart: faultBudget({ default: 1, meaning: "restarts" }),',
+    model: 'm.action("Twice", (s) => p.restart * 2 > 9 && s.set(count, 0), { expected: false });',
+    persistent: true,
+  };
+  writeSpec({ ...parts, fields: 'checks: [{ faults: { restart: "any" } }],' });
+  expect(rowsOf("--faults", "restart=any", "--one-model").report.notes).toMatchObject([
+    { id: "any:restart" },
+  ]);
+  expect(rowsOf().code).toBe(0);
+});
