@@ -153,14 +153,12 @@ test("any other number that the command names may fit only the main size, so the
 });
 
 test('a row with a number settles the doubt that "any" may differ from a number', () => {
-  const parts = {
-    parameters: 'restart: faultBudget({ default: 1, meaning: "restarts" }),',
-    model: 'm.action("Twice", (s) => p.restart * 2 > 9 && s.set(count, 0), { expected: false });',
-    persistent: true,
-  };
-  writeSpec({ ...parts, fields: 'checks: [{ faults: { restart: "any" } }],' });
-  expect(rowsOf("--faults", "restart=any", "--one-model").report.notes).toMatchObject([
-    { id: "any:restart" },
-  ]);
-  expect(rowsOf().code).toBe(0);
+  writeSpec({
+    parameters: 'rot: faultBudget({ default: 1, meaning: "lost counts" }),',
+    model: `const rot = m.faultBudget("rot", p.rot);
+      m.action("Rot", (s) => s.get(count) < p.rot + 1 && s.spend(rot).set(count, 0), { fault: true });`,
+    fields: 'checks: [{ parameters: { rot: "any" } }],',
+  });
+  expect(rowsOf("--set", "rot=any", "--one-model").report).toMatchObject({ notes: [{ id: "any:rot" }] });
+  expect(rowsOf()).toMatchObject({ code: 0, rows: { length: 2 } });
 });
