@@ -431,24 +431,21 @@ export function declareEnsemble(
 
   // A follower that reconnects during discovery does not count towards the quorum, so its leader may wait in vain.
   // ZooKeeper's "initLimit" ends that wait. Only a check of liveness has that timeout, as the action StopWaiting.
-  m.final("AwaitsTimeout", (s) =>
-    nodes.some((i) => {
-      const { phase, followers, counted } = s.get(server, i);
-      return phase === "discovery" && followers.some((stage, j) => stage === "promised" && !counted.has(j));
-    }),
-  );
+  function awaitsTimeout(s: State, i: Node): boolean {
+    const { phase, followers, counted } = s.get(server, i);
+    return phase === "discovery" && followers.some((stage, j) => stage === "promised" && !counted.has(j));
+  }
 
-  // Once every server has delivered everything, a state without successors is a valid end too.
-  m.final("Settled", (s) =>
-    nodes.some((i) => {
-      const { role, phase, history, delivered } = s.get(server, i);
-      if (role !== "leading" || phase !== "broadcast" || delivered !== history.size) return false;
-      return nodes.others(i).every((j) => {
-        const follower = s.get(server, j);
-        return follower.leader === i && follower.phase === "broadcast" && follower.delivered === delivered;
-      });
-    }),
-  );
+  function hasDeliveredToAll(s: State, i: Node): boolean {
+    const { role, phase, history, delivered } = s.get(server, i);
+    if (role !== "leading" || phase !== "broadcast" || delivered !== history.size) return false;
+    return nodes.others(i).every((j) => {
+      const follower = s.get(server, j);
+      return follower.leader === i && follower.phase === "broadcast" && follower.delivered === delivered;
+    });
+  }
+
+  m.final("Settled", (s) => nodes.some((i) => awaitsTimeout(s, i) || hasDeliveredToAll(s, i)));
 
   return {
     nodes,

@@ -141,6 +141,7 @@ describe("a check that reaches its time limit", { timeout: 300_000 }, () => {
       `unfinished: the time limit (maxSeconds ${begun.budgetSeconds}) was reached; the next run resumes the search`,
       expect.stringContaining("still growing: count"),
       expect.stringContaining("to make this check smaller, lower its bounds"),
+      expect.stringContaining("to find the largest size that holds"),
     ]);
     const last = runs.at(-1)!;
     expect(last).toMatchObject({ code: 0, check: { asExpected: true, cached: false } });

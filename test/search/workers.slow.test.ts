@@ -80,8 +80,8 @@ describe("every number of workers", { tags: "costly" }, () => {
   });
 
   test("prints, of all shortest traces, the same one with the fewest faults", async () => {
-    const symmetric = await searched("many-paths", 2, { keepGoing: true });
-    const plain = await searched("many-paths", 2, { keepGoing: true, symmetry: false });
+    const symmetric = await searched("many-paths", 2, { keepGoing: true, deadlock: false });
+    const plain = await searched("many-paths", 2, { keepGoing: true, deadlock: false, symmetry: false });
     expect(symmetric.violations).toEqual(plain.violations);
     const told = symmetric.violations.map(({ property, trace }) => [
       property,

@@ -41,7 +41,8 @@ test.each([
   "a proof of the stall of Elected gives --expect %s the exit code %i",
   { tags: "costly" },
   async (outcome, exitCode) => {
-    const report = await simulated({ set: { givesUp: true }, requireProgress: true, expect: outcome });
+    const options = { set: { givesUp: true }, requireProgress: true, deadlock: false };
+    const report = await simulated({ ...options, expect: outcome });
     expect(report).toMatchObject({ exitCode, violations: [{ kind: "temporal", property: "Elected" }] });
   },
 );

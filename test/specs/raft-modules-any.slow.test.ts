@@ -10,6 +10,9 @@ afterAll(() => scratch.remove());
 
 const MODULES = "specs/raft-modules.ts";
 
+/** These models are too small for some actions, so a check may have doubts. */
+const HOLDS = { verdict: "holds", violations: [] };
+
 function check(file: string, set: CheckOptions["set"], maxStates = 20_000) {
   return checkedWithoutShortcutTest(file, {
     set: { nodes: 2, ...set, maxElections: "any" },
@@ -54,16 +57,14 @@ test.for<CheckOptions["set"]>([
   { tornWrites: true },
   { entriesMax: 2, requests: 2 },
 ])("%j holds", { tags: "costly" }, async (set) => {
-  expect((await check(MODULES, set)).conclusion?.kind).toBe("holds-within");
+  expect(await check(MODULES, set)).toMatchObject(HOLDS);
 });
 
 test("followerWrites holds", { tags: "costly" }, async () => {
   const variant = `import { defineRaft } from "dscheck/specs/raft/define.ts";
 import { followerWrites } from "dscheck/specs/raft/modules/follower-writes.ts";
 export default defineRaft({ name: "writes", modules: [followerWrites] });`;
-  expect((await check(scratch.write("writes.ts", variant), { nodes: 3 })).conclusion?.kind).toBe(
-    "holds-within",
-  );
+  expect(await check(scratch.write("writes.ts", variant), { nodes: 3 })).toMatchObject(HOLDS);
 });
 
 test("noOp is searched, although its log grows with each term", { tags: "costly" }, async () => {

@@ -95,7 +95,7 @@ test("a replaced rule that is never used gets a note that names the fault", { ta
     });`,
   );
   const report = await checked(file);
-  expect(report.exitCode).toBe(0);
+  expect(report.exitCode).toBe(150);
   expect(report.notes).toMatchObject([
     { name: "restarted", location: null, message: expect.stringContaining("--faults restart=1") },
   ]);

@@ -120,7 +120,7 @@ test("a replaced rule that is never used gets a note that names the fault", { ta
     "{ ...old, restarted: (me) => old.restarted(me), knowsRepetitions: false, commitsAll: false }";
   const file = variantFile("unused", rules);
   const report = await checked(file, { nodes: 2 });
-  expect(report.exitCode).toBe(0);
+  expect(report.exitCode).toBe(150);
   expect(report.notes).toMatchObject([
     { name: "knowsRepetitions" },
     { name: "restarted", message: expect.stringContaining("--faults restart=1") },

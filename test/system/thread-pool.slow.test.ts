@@ -15,7 +15,10 @@ afterAll(() => scratch.remove());
 
 const SLOW_SPEC = scratch.write(
   "slow.ts",
-  specText({ before: "Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1500);" }),
+  specText({
+    before: "Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1500);",
+    model: 'm.reachable("On", (s) => s.get(on));',
+  }),
 );
 
 /** Writes the name of its program to the file in JOBS, for each job that only wakes the pool. */

@@ -94,7 +94,12 @@ async function searchItself(
   const { memoryBytesMax } = runner.asked.search;
   const isOrdinary = !size.options.given.reduce && size.run.unlimitedRounds === undefined;
   const profile = isOrdinary && hasSafety(size) ? await runner.profileOf(size) : null;
-  if (!profile?.fitsReduce) return [await ordinary.done];
+  if (!profile?.fitsReduce) {
+    const own = await ordinary.done;
+    return profile?.allowsReduce && stopOf(own) === "states"
+      ? race(runner, size, ordinary, cancelling)
+      : [own];
+  }
   const isSlow = await ordinary.until((now) =>
     profile.learnsIgnore
       ? !mayEnd(now, FORECAST.givesWay, memoryBytesMax)

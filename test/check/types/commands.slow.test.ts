@@ -164,7 +164,7 @@ export default defineConfig({ types: "${types}", checks: [{ spec: "ping.ts", exp
   }, () => {
     repository.write("messages.ts", MESSAGES);
     repository.write("ping.ts", VIOLATED);
-    repository.write("plain.js", specText());
+    repository.write("plain.js", specText({ model: 'm.reachable("On", (s) => s.get(on));' }));
     configure("error");
     repository.commit("typed");
     expect(repository.ci().code).toBe(0);

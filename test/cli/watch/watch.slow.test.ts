@@ -18,6 +18,7 @@ export default defineSpec({
     const count = m.cell("count", 0);
     m.action("Up", {}, (s) => (s.get(count) < last ? s.set(count, s.get(count) + 1) : undefined));
     m.action("Jump", {}, (s) => (s.get(count) === 8 ? s.set(count, 0) : undefined));
+    if (last < 4) m.accept("never-enabled:Jump", "the counter ends before it can jump");
     m.final("AtEnd", (s) => s.get(count) === last);
     m.invariant("BelowFive", (s) => s.get(count) < 5);
     ${body}
@@ -168,7 +169,7 @@ dscheck: lib/last.ts:1:21: Unexpected ";"
   it.save("lib/last.ts", lastIs(4));
   const repaired = await it.printed("Changed: ");
   expect(repaired).toContain("Action Jump is never enabled");
-  expect(repaired).toMatch(/HOLDS.*\n\nChanged: verdict violated -> holds\n$/s);
+  expect(repaired).toMatch(/IN DOUBT.*\n\nChanged: verdict violated -> /s);
   expect(repaired).not.toContain("Unexpected");
 
   if (NO_SIGNALS) return;

@@ -63,7 +63,7 @@ test("an optional parameter, which the bundle does not show, gives the model ano
 
 test("a warning that 0.4.0 has stored becomes a note, although the remaining states do not show it", { tags: "costly" }, () => {
   const { code, stdout, stderr } = dscheck(["resume", "mailbox", "--format", "json"], scratch.directory);
-  expect([code, stderr]).toEqual([0, expect.stringContaining("the search continues")]);
+  expect([code, stderr]).toEqual([150, expect.stringContaining("the search continues")]);
   expect(JSON.parse(stdout).notes).toMatchObject([{ kind: "mailbox", name: "Get" }]);
 });
 
@@ -78,7 +78,7 @@ test("a search with a false violation of Availability restarts and holds, and th
   const manifest = join(scratch.directory, "won-pre-vote/checkpoint.json");
   const before = readFileSync(manifest, "utf8");
   const { stdout, stderr } = resumedInProject("won-pre-vote");
-  expect(JSON.parse(stdout)).toMatchObject({ exitCode: 0, violations: [], states: { distinct: 192 } });
+  expect(JSON.parse(stdout)).toMatchObject({ verdict: "holds", violations: [], states: { distinct: 192 } });
   expect(stderr).toContain("won and refused pre-votes\ndscheck: the search restarts");
   expect(readFileSync(manifest, "utf8")).toBe(before);
 });

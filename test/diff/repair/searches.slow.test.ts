@@ -173,11 +173,7 @@ const STOPS = "--reduce --max-states 150";
 test.each([
   [`${FIXED} --set maxTerm=any`, true, { repair: { search: "any-rounds" } }],
   [`${FIXED} --reduce`, true, { bug: { search: "reduced" }, repair: { search: "ordinary" } }],
-  [
-    `${FIXED} --set maxTerm=4 ${STOPS}`,
-    true,
-    { repair: { search: "any-rounds", earlierSearch: "ordinary" } },
-  ],
+  [`${FIXED} --set maxTerm=4 ${STOPS}`, true, { repair: { search: "reduced" } }],
   [
     `${FIXED} --set old:maxTerm=any --set new:maxTerm=3`,
     null,

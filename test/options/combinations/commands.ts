@@ -43,13 +43,13 @@ vi.mock("../../../src/check/run/in-this-process.ts", () => ({
 
 vi.mock("../../../src/load/spec-thread.ts", () => ({
   SpecThread: class {
-    async call(_name: string, _path: string, { search }: CheckedOptions): Promise<unknown> {
+    async call(name: string, _path: string, { search }: CheckedOptions): Promise<unknown> {
+      if (name === "writeWalks") return { count: 2, missed: { actions: [], goals: [] } };
       const names = ["Unbroken", "Safe"];
       const properties = names.map((name) => ({ name, kind: "invariant" }) as const);
       return { checked: selectedAmong(properties, search.properties), names };
     }
-    async callOnce(name: string): Promise<object | null> {
-      if (name === "writeWalks") return { count: 2, missed: { actions: [], goals: [] } };
+    async callOnce(): Promise<null> {
       now.ran.isGraphDrawn = true;
       return null;
     }

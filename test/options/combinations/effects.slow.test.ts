@@ -104,7 +104,7 @@ const EVIDENCE: Readonly<Record<Option | Exclude<CommandMode, "check" | "tlc" | 
   workers: { inSearch: ({ search }) => search.workers === 7 },
   checkpointMinutes: { inSearch: ({ search }) => search.checkpoint?.everySeconds === 7 * 60 },
   resume: { inOutput: ({ error }) => error?.includes("there is no checkpoint") === true },
-  expect: { inOutput: ({ exitCode }) => exitCode === EXIT.ok },
+  expect: { inOutput: ({ exitCode }) => exitCode === EXIT.ok, given: ["--allow-note", "spec:planted"] },
   types: { inOutput: ({ areTypesChecked }) => areTypesChecked },
   strict: { inOutput: ({ output }) => /--strict|strict is/.test(output), given: ["--property", "Safe"] },
   allowNotes: { inOutput: ({ output }) => !output.includes("spec:planted") },

@@ -14,9 +14,8 @@ function reportOf(model: string, distinct = "22,500", ...words: string[]): strin
     import { List, Range, Set } from "immutable";
     export default defineSpec({ name: "pair", parameters: {}, model(m) { const next = (n) => (n + 1) % 150; ${model} } });`,
   );
-  const { stdout } = spawnSync(process.execPath, [join(ROOT, "bin/dscheck.js"), file, ...words], {
-    encoding: "utf8",
-  });
+  const command = [join(ROOT, "bin/dscheck.js"), file, "--no-deadlock", ...words];
+  const { stdout } = spawnSync(process.execPath, command, { encoding: "utf8" });
   expect(stdout).toContain(`${distinct} distinct`);
   return stdout;
 }

@@ -21,6 +21,9 @@ const ROOT_SPECS = join(BINARY, "../../specs");
 /** Restarts forget what was committed. */
 const FORGETFUL = ["--set", "maxElections=2", "--set", "maxRestarts=1"];
 
+/** In a single term, no follower rejects entries. */
+const ONE_TERM = ["--allow-note", "never-enabled:RejectAppendEntriesRequest"];
+
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
 const kept = join(scratch.directory, "kept");
@@ -86,7 +89,7 @@ const PATHS = { whole: join(scratch.directory, "whole.json"), parts: join(scratc
 
 describe("a search that is killed at any moment", { tags: "costly" }, () => {
   test.each([
-    ["holds", ["classic/raft-standard.ts", "--set", "maxElections=1", "--no-symmetry"], 0],
+    ["holds", ["classic/raft-standard.ts", "--set", "maxElections=1", "--no-symmetry", ...ONE_TERM], 0],
     ["finds a violation", ["classic/raft-standard.ts", "--nodes", "2", ...FORGETFUL], 12],
     // Slow, and with ignored messages.
     ...(KILLS > 10

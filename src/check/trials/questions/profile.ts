@@ -2,7 +2,7 @@
 
 import type { ParameterValues } from "../../../bounds/declare.ts";
 import { type Resizing, resizingsOf } from "../../../bounds/resizing.ts";
-import { mayReduce } from "../../../reduce/reduce-off.ts";
+import { mayReduce, whyNotReduced } from "../../../reduce/reduce-off.ts";
 import type { AskedModel } from "./question.ts";
 
 export interface Profile {
@@ -10,6 +10,8 @@ export interface Profile {
   /** The check's values of the parameters that have another default in a simulation. */
   readonly searchValues: ParameterValues;
   /** Whether `--reduce` can check the model's safety. */
+  readonly allowsReduce: boolean;
+  /** Whether it is also likely to be faster than the ordinary search. */
   readonly fitsReduce: boolean;
   /** Whether an `m.ignore` has no test. Only the ordinary search learns one, so `--reduce` may store more than that search. */
   readonly learnsIgnore: boolean;
@@ -22,10 +24,12 @@ export function profileOf({ loaded, parameters: given }: AskedModel): Profile {
   const withOtherDefault = Object.entries(spec.parameters).flatMap(([name, one]) =>
     one.type === "integer" && one.simulate !== undefined ? name : [],
   );
+  const asked = { properties: { only: "safety", skipped: [] } } as const;
   return {
     resizings: resizingsOf(spec, { parameters, model }),
     searchValues: Object.fromEntries(withOtherDefault.map((name) => [name, parameters[name]])),
-    fitsReduce: mayReduce(model, { properties: { only: "safety", skipped: [] } }),
+    allowsReduce: whyNotReduced(model, asked) === null,
+    fitsReduce: mayReduce(model, asked),
     learnsIgnore: model.learnedNetworks.size > 0,
   };
 }
