@@ -187,6 +187,7 @@ Next == x' = (x + 1) % 5 /\ (x = 1 => ToJson((x..2) :> 0) # "")
     const storage = empty();
     const notes = ["json-text:key at 5"];
     expect(await run("Key.tla --max-states 4", storage, { here: 1 })).toMatchObject({ code: 152, notes });
-    expect(await run("Key.tla", storage, { here: 1 })).toMatchObject(holds(5, notes));
+    // For TLA+, a doubt is only a warning.
+    expect(await run("Key.tla", storage, { here: 1 })).toMatchObject({ ...holds(5, notes), code: 0 });
   });
 });

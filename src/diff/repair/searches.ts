@@ -136,6 +136,15 @@ async function searchRepair(repair: Subject, changes: Changes, bug: CheckedSubje
   if (plain !== null && !hasStopped(plain)) return plain;
   // `--reduce` says nothing about any other bug, so the ordinary search must not give way to it.
   if (!allowsReduce(bug)) return scheduleSubject(repair, changes, "one");
+  const searched = await searchByAnyMethod(repair, changes);
+  const isOnlySafe = searched.summary.earlierSearch === "ordinary" && searched.failure === null;
+  if (!isOnlySafe || plain !== null) return searched;
+  // A smaller size may not have the deadlock or the stall that this one has.
+  const walked = await walkSubject(repair, changes, { maxStates: WALK_STATES });
+  return walked.failure === null ? searched : after("ordinary", walked);
+}
+
+async function searchByAnyMethod(repair: Subject, changes: Changes): Promise<CheckedSubject> {
   const searched = await scheduleSubject(repair, changes, "main");
   const mayLift =
     hasStopped(searched) && reachesAllGoals(searched) && (await fitOf(repair, changes)) !== "unlimited";

@@ -32,7 +32,7 @@ function passFields(module: ParsedModule, call: NodeOf<"CallExpression" | "NewEx
   const [fields] = call.arguments;
   if (!fields || fields.type === "SpreadElement" || !isFactory(module, call.callee) || !module.isOwn(call))
     return;
-  module.edits.wrap(fields, `${RUNTIME}.recordFields(${module.textOf(call.callee)}, (`, "))");
+  module.edits.wrapOutermost(fields, `${RUNTIME}.recordFields(${module.textOf(call.callee)}, (`, "))");
 }
 
 function isImported(module: ParsedModule, node: Node, names: readonly string[]): boolean {

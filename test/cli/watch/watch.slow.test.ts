@@ -191,10 +191,10 @@ test("files that are replaced by renaming, removed, and made again are still wat
   expect(await it.printed("dscheck: ")).toContain('counter.ts:2:22: Could not resolve "./lib/last.ts"');
   it.save("lib/last.ts", 'export { last } from "./deep/er.ts";\n');
   await it.printed('dscheck: lib/last.ts:1:22: Could not resolve "./deep/er.ts"');
-  it.save("lib/deep/er.ts", lastIs(4));
-  expect(await it.printed("Changed: ")).toContain("depth 1 -> 4;");
+  it.save("lib/deep/er.ts", lastIs(2));
+  expect(await it.printed("Changed: ")).toContain("depth 1 -> 2;");
   it.save("lib/deep/er.ts", lastIs(3));
-  expect(await it.printed("Changed: ")).toContain("depth 4 -> 3;");
+  expect(await it.printed("Changed: ")).toContain("depth 2 -> 3;");
 });
 
 test("reports added and removed properties and actions, and actions that an edit has disabled", {

@@ -26,7 +26,8 @@ export default defineSpec({
       if (p.fixed && !(${mayWrite})) return;
       return s.spend(writes, p.fixed ? ${cost} : 1).set(count, i, n).set(lost, p.fixed ? ${loses} : n === 2);
     });
-    m.action("Sync", (s) => s.spend(syncs));
+    const disk = m.cell("disk", false);
+    m.action("Sync", (s) => s.spend(syncs).set(disk, !s.get(disk)));
     m.invariant("Kept", (s) => !s.get(lost));
     ${more}
   },

@@ -21,7 +21,8 @@ test("a step of a walk costs about one command, even after a budget is spent", {
   const LOG = scratch.write("commands", "");
   vi.stubEnv("LOG", LOG);
   onTestFinished(() => void vi.unstubAllEnvs());
-  const simulation = (await check("none", { simulate: true, maxStates: 500 })).simulation!;
+  // The check of deadlocks needs a second command, which shows that the protocol can move.
+  const simulation = (await check("none", { simulate: true, maxStates: 500, deadlock: false })).simulation!;
   const commands = readFileSync(LOG, "utf8").trim().split("\n");
   expect(simulation.steps).toBeGreaterThan(400);
   expect(commands.length / simulation.steps).toBeGreaterThan(0.8);

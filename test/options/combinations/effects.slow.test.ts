@@ -106,7 +106,7 @@ const EVIDENCE: Readonly<Record<Option | Exclude<CommandMode, "check" | "tlc" | 
   resume: { inOutput: ({ error }) => error?.includes("there is no checkpoint") === true },
   expect: { inOutput: ({ exitCode }) => exitCode === EXIT.ok, given: ["--allow-note", "spec:planted"] },
   types: { inOutput: ({ areTypesChecked }) => areTypesChecked },
-  strict: { inOutput: ({ output }) => /--strict|strict is/.test(output), given: ["--property", "Safe"] },
+  strict: { inSearch: ({ options }) => options.notePolicy?.isStrict === true },
   allowNotes: { inOutput: ({ output }) => !output.includes("spec:planted") },
   fullStates: prints(/the whole state:/),
   format: prints(/^\{\n {2}"dscheck"/m),

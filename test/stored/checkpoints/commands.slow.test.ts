@@ -257,11 +257,11 @@ describe("the command", () => {
       COUNTER.replace(
         'import { defineSpec, integer } from "dscheck";',
         "$&\nconst { BUG } = process.env;",
-      ).replace("< 2_000", '< (BUG === "small" ? 2_000 : 1_000_001)'),
+      ).replace("< 2_000", '< (BUG === "low" ? 2_000 : 1_000_001)'),
     );
     const given = ["spec.ts", "--checkpoint", "kept", "--max-states", "100", "--set", "limit=2500"];
     expect(dscheck(given, scratch.directory, { OTHER: "1" }).code).toBe(152);
-    const changed = dscheck(["resume", "kept"], scratch.directory, { BUG: "small" });
+    const changed = dscheck(["resume", "kept"], scratch.directory, { BUG: "low" });
     expect(changed.code).toBe(151);
     expect(changed.stderr).toBe(
       "dscheck: the checkpoint in kept was written before the environment variable BUG changed; restore the old value, or remove the checkpoint and start over\n",

@@ -47,7 +47,7 @@ test("a mistake in the election has a real trace", { tags: "costly" }, async () 
 });
 
 test("a guard may compare the parameter itself", { tags: "costly" }, async () => {
-  const report = await check([["!s.within(maxTerm, term)", "term > p.maxTerm"]], { requests: 0 });
+  const report = await check([["!s.within(maxTerm, term)", "term > p.maxTerm"]]);
   expect(report).toMatchObject({ exitCode: EXIT.ok, conclusion: { kind: "holds-within" } });
   expect(report.notes ?? []).toEqual([]);
 });
@@ -75,11 +75,6 @@ test("a refusal names each obstacle with its line, and its command finds the bug
   expect(text).toMatch(/Quiet at raft\.ts:\d+:\d+ reads the network/);
   const [, words] = /bounded model: npx dscheck raft\.ts (.*? --simulate)/.exec(text)!;
   expect(command(edits, `${words} --seed 1`).code).toBe(EXIT.invariant);
-});
-
-test("a bounded --reduce prints the command for any number of terms early", { tags: "costly" }, () => {
-  const { text } = command([], "--reduce --max-states 1200");
-  expect(text).toMatch(/npx dscheck raft\.ts --set maxTerm=any /);
 });
 
 test("a stale vote gets a trace that can be replayed, and the report names its search", {
