@@ -3,7 +3,7 @@
  *
  * elections.ts decides which server may lead.
  */
-import { type IdSet, type Model, type State, value } from "dscheck";
+import { type IdSet, type Model, type State, type StateView, value } from "dscheck";
 import { Set } from "immutable";
 import { decide, seesServer } from "../variant/with-server.ts";
 import { atomicConnections, lazyConnections } from "./connections.ts";
@@ -431,12 +431,12 @@ export function declareEnsemble(
 
   // A follower that reconnects during discovery does not count towards the quorum, so its leader may wait in vain.
   // ZooKeeper's "initLimit" ends that wait. Only a check of liveness has that timeout, as the action StopWaiting.
-  function awaitsTimeout(s: State, i: Node): boolean {
+  function awaitsTimeout(s: StateView, i: Node): boolean {
     const { phase, followers, counted } = s.get(server, i);
     return phase === "discovery" && followers.some((stage, j) => stage === "promised" && !counted.has(j));
   }
 
-  function hasDeliveredToAll(s: State, i: Node): boolean {
+  function hasDeliveredToAll(s: StateView, i: Node): boolean {
     const { role, phase, history, delivered } = s.get(server, i);
     if (role !== "leading" || phase !== "broadcast" || delivered !== history.size) return false;
     return nodes.others(i).every((j) => {

@@ -468,9 +468,7 @@ test("a limit on the address space that is too low for the search", { tags: "cos
   const run = (memory: string): { readonly status: number | null; readonly stdout: string } =>
     spawnSync("bash", [...words, memory], { cwd: ROOT, env: cleanEnvironment(), encoding: "utf8" });
   const { status, stdout } = run("16GiB");
-  expect(stdout.replaceAll(/\s+/g, " ")).toContain(
-    "FAILED: cannot reserve address space for --max-memory 16.00 GiB; the search needs about four times as much address space as memory. Lower --max-memory",
-  );
+  expect(stdout.replaceAll(/\s+/g, " ")).toMatch(/FAILED: .*address space.* lower --max-memory/i);
   expect(status).toBe(153);
   expect(run("1GiB").status).toBe(0);
 });

@@ -140,6 +140,7 @@ test.each<CheckOptions>([{}, { set: { calm: true, requests: 0 } }])(
   { tags: "costly" },
   async (options) => {
     const file = variantFile("all", "{ isQuorum: (count) => count >= 3, mayCommit: (count) => count >= 3 }");
-    expect((await checked(file, options)).exitCode).toBe(0);
+    // Without requests, the unused mayCommit is a doubt.
+    expect(await checked(file, options)).toMatchObject({ verdict: "holds", violations: [] });
   },
 );
