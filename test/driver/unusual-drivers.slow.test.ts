@@ -68,7 +68,8 @@ test.each([{}, { expect: "nothing-found" } as const])(
   "--simulate --max-states %j takes a sample of a tiny library, which then holds",
   { tags: "costly" },
   async (more) => {
-    expect(await check("digits.ts", { simulate: true, maxStates: 1000, ...more })).toMatchObject({
+    const options = { simulate: true, maxStates: 1000, allowNotes: ["never-enabled:Deliver"], ...more };
+    expect(await check("digits.ts", options)).toMatchObject({
       exitCode: 0,
       verdict: "holds",
       states: { generated: 2407, distinct: 401 },

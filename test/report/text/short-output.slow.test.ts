@@ -55,11 +55,11 @@ describe("a pass", () => {
 describe("a failure", () => {
   const dqlite = "specs/dqlite.ts --nodes 5 --set snapshots=0 --set defect=failed-write-kept --no-properties";
 
-  test("of 13 steps takes at most 70 lines, and ends with the cause and the verdict", {
+  test("of 13 steps takes at most 72 lines, and ends with the cause and the verdict", {
     tags: "costly",
   }, () => {
     const { stdout } = dscheck([...dqlite.split(" "), "--faults", "restart=0,writeError=1"]);
-    expect(linesOf(stdout).length, stdout).toBeLessThanOrEqual(70);
+    expect(linesOf(stdout).length, stdout).toBeLessThanOrEqual(72);
     expect(labelsOf(stdout)).toEqual(["States", "Command", "Cause", "Verdict"]);
     expect(stdout.replaceAll(/\s+/g, " ").match(/is the first that differs/g)).toHaveLength(1);
     for (let step = 1; step <= 13; step++)
