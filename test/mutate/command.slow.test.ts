@@ -194,15 +194,11 @@ export default defineSpec({
            + if (s.get(count) >= 3) return;
              4 states instead of 5
 
-         9 - return s.set(count, s.get(count) + 1);
-           + return s;
-             1 state instead of 5; 1 more change like this one
-
         11 - m.action("Reset", {}, (s) => s.set(count, 0));
-           + m.action("Reset", {}, (s) => s);
-             as many states and steps as in the original spec, but some of them are different; 1 more change like this one
+           + m.action("Reset", {}, (s) => s.set(count, 1));
+             as many states and steps as in the original spec, but some of them are different
 
-    6 changes tried: 5 not noticed, 1 undecided.
+    6 changes tried: 3 noticed, 2 not noticed, 1 undecided.
     "
   `);
   expect(code).toBe(0);
