@@ -3,7 +3,7 @@
  * a property that reads the helper depends on them.
  */
 import type { ParsedModule } from "../sanitizer/lint/parsed-module.ts";
-import type { Node } from "../sanitizer/lint/syntax.ts";
+import { type Node, partsOf } from "../sanitizer/lint/syntax.ts";
 
 const CHANGING_METHOD = /^(set|add|delete|clear|push|pop|shift|unshift|splice|sort|reverse|fill)$/;
 
@@ -25,7 +25,7 @@ export function laterWrites(
   return module.nodes.flatMap((node) => {
     const target = targetOf(module, node);
     const changed = target && byVariable.get(module.variableOf(rootOf(target)));
-    if (!changed) return [];
+    if (!changed || (isPlainCall(node) && writesNothing(module, changed.node))) return [];
     const around = [node, ...module.ancestorsOf(node)];
     const writer = around.flatMap((one) => byNode.get(one) ?? []).at(0);
     // A helper that only calls another one has not changed it.
@@ -46,6 +46,12 @@ function targetOf(module: ParsedModule, node: Node): Node | null {
   if (callee.type !== "MemberExpression") return callee;
   if (module.textOf(callee) === "Object.assign") return node.arguments[0] ?? null;
   return CHANGING_METHOD.test(module.textOf(callee.property)) ? callee.object : null;
+}
+
+/** Whether a helper is a function without a statement that could change a variable. */
+function writesNothing(module: ParsedModule, helper: Node): boolean {
+  const writes = (node: Node): boolean => targetOf(module, node) !== null || partsOf(node).some(writes);
+  return helper.type === "FunctionDeclaration" && !writes(helper);
 }
 
 function rootOf(node: Node): Node {
