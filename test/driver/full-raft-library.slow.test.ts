@@ -148,7 +148,7 @@ describe("a write that is reported just before a crash in the same step", { tags
   test("raises no alarm if it is on the disk", async () => {
     const report = await reportOf({ bug: "writes-after-report", set: "nodes=1 crashAfter=1 writes=2" });
     // A single node receives no message, which is a doubt.
-    expect(report).toMatchObject({ verdict: "holds", violations: [] });
+    expect(report).toMatchObject({ verdict: "holds-within", violations: [] });
   });
 });
 

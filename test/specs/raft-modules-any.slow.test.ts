@@ -11,7 +11,7 @@ afterAll(() => scratch.remove());
 const MODULES = "specs/raft-modules.ts";
 
 /** These models are too small for some actions, so a check may have doubts. */
-const HOLDS = { verdict: "holds", violations: [] };
+const HOLDS = { verdict: "holds-within", violations: [] };
 
 function check(file: string, set: CheckOptions["set"], maxStates = 20_000) {
   return checkedWithoutShortcutTest(file, {
