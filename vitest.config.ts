@@ -53,7 +53,7 @@ function project(name: string, include: string[], exclude: readonly string[]): U
 export default defineConfig({
   test: {
     // Most wait for processes, which begin with work for one core. Without this a machine with two runs one file at a time.
-    // Windows has memory for only two searches at a time (src/system/memory.ts), and some tests run two.
+    // Windows has memory for only two searches at a time (src/base/os/memory.ts), and some tests run two.
     maxWorkers: process.platform === "win32" ? 1 : Math.max(2, availableParallelism() - 1),
     // The projects do not extend this configuration, because their copy of `maxWorkers` would override --maxWorkers.
     projects: [

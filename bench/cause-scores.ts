@@ -5,17 +5,17 @@ import { REDUCTIONS as ZAB_REDUCTIONS } from "../specs/zab/reductions.ts";
 import { firstDifference, hasSameShortcuts } from "../src/check/compare/first-difference.ts";
 import { evaluateAction } from "../src/engine/evaluation/evaluate-spec.ts";
 import { messagesFor, productOf } from "../src/engine/evaluation/instances.ts";
+import { causesOf, type Failure } from "../src/engine/step/causes.ts";
+import { mainCauses, withCauses } from "../src/engine/step/ranking.ts";
+import { boundText } from "../src/engine/step/step-text.ts";
+import { type Parts, readerOf, Stepper, type Successor } from "../src/engine/step/stepper.ts";
+import { traceStep } from "../src/engine/step/trace-step.ts";
 import { comparisonSentences } from "../src/report/difference.ts";
 import type { ReportedViolation } from "../src/report/formats/json.ts";
 import { storyOf } from "../src/report/story.ts";
 import type { Spec } from "../src/spec/define-spec.ts";
 import { SpecError } from "../src/spec/errors.ts";
 import { SENDING } from "../src/spec/state/state-variable.ts";
-import { causesOf, type Failure } from "../src/step/causes.ts";
-import { mainCauses, withCauses } from "../src/step/ranking.ts";
-import { boundText } from "../src/step/step-text.ts";
-import { type Parts, readerOf, Stepper, type Successor } from "../src/step/stepper.ts";
-import { traceStep } from "../src/step/trace-step.ts";
 import { type Parameters, type Subject, specAt } from "./cause-subjects.ts";
 
 /** The length of a trace, its sentences, and lists of step numbers; causes.js prints what each list means. */

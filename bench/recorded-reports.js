@@ -33,8 +33,9 @@ export async function recordedChecksOf(tree) {
     await built("cli/bugs/registry.js")
   );
   // The tree can be a release that has this module in another folder.
-  const gate = ["ci-gate", "gate"].find((folder) => existsSync(join(tree, "dist", folder))) ?? "cli";
-  const { wordsOf } = /** @type {typeof import("../src/ci-gate/recorded-check.ts")} */ (
+  const gate =
+    ["changes/gate", "ci-gate", "gate"].find((folder) => existsSync(join(tree, "dist", folder))) ?? "cli";
+  const { wordsOf } = /** @type {typeof import("../src/changes/gate/recorded-check.ts")} */ (
     await built(`${gate}/recorded-check.js`)
   );
   const published = (await readBugs()).flatMap((bug) => bug.runs.map((run) => recordedCheck(bug, run)));

@@ -8,8 +8,8 @@ import { fileURLToPath } from "node:url";
 /** @type {typeof import("../src/index.ts")} */
 const { assertFollows } = await import(new URL("../dist/index.js", import.meta.url).href);
 
-/** @type {typeof import("../src/trace-tests/keys.ts")} */
-const { keyOf } = await import(new URL("../dist/trace-tests/keys.js", import.meta.url).href);
+/** @type {typeof import("../src/real-code/trace-tests/keys.ts")} */
+const { keyOf } = await import(new URL("../dist/real-code/trace-tests/keys.js", import.meta.url).href);
 
 const RAFT = { parameters: { maxTerm: 4, requests: 3 }, faults: { restart: 1 } };
 

@@ -11,7 +11,7 @@ if (major < 20 || major === 21 || (major === 20 && minor < 19) || (major === 22 
 } else if (process.versions.pnp !== undefined) {
   refuse("Yarn Plug'n'Play is not supported; run yarn config set nodeLinker node-modules, then yarn install");
 } else if (existsSync(entry)) {
-  const { keepThreadPoolAwake } = await import(new URL("../system/thread-pool.js", entry).href);
+  const { keepThreadPoolAwake } = await import(new URL("../base/os/thread-pool.js", entry).href);
   keepThreadPoolAwake();
   const { main } = await import(entry.href);
   await main(process.argv.slice(2));

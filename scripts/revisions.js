@@ -84,7 +84,7 @@ function record(files, compared) {
     return row ?? [];
   });
   writeTable(rows);
-  console.log("wrote src/stored/upgrade/revised-files.ts; the next build uses it");
+  console.log("wrote src/check/stored-searches/upgrade/revised-files.ts; the next build uses it");
 }
 
 async function main() {

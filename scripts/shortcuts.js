@@ -15,10 +15,10 @@ const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const built = (/** @type {string} */ file) => new URL(`../dist/${file}`, import.meta.url);
 /** @type {typeof import("../src/check/shortcuts/record.ts")} */
 const { RECORD_FILE, readRecord, sourcesHash } = await import(built("check/shortcuts/record.js").href);
-/** @type {typeof import("../src/load/compile.ts")} */
-const { bareCode } = await import(built("load/compile.js").href);
-/** @type {typeof import("../src/load/bundle.ts")} */
-const { bundle } = await import(built("load/bundle.js").href);
+/** @type {typeof import("../src/check/load/compile.ts")} */
+const { bareCode } = await import(built("check/load/compile.js").href);
+/** @type {typeof import("../src/check/load/bundle.ts")} */
+const { bundle } = await import(built("check/load/bundle.js").href);
 /** @type {typeof import("../src/check/shortcuts/run-test.ts")} */
 const { testInThreads } = await import(built("check/shortcuts/run-test.js").href);
 /** @type {typeof import("../src/report/shortcuts.ts")} */

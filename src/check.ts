@@ -5,10 +5,10 @@
  * that a spec which imports this package does not load it.
  */
 
+import { withThreadPoolAwake } from "./base/os/thread-pool.ts";
+import type { CheckOptions } from "./check/options/check-options.ts";
 import type { FinishedRun } from "./check/run/in-this-process.ts";
-import type { CheckOptions } from "./options/check-options.ts";
 import type { CheckReport } from "./report/formats/json.ts";
-import { withThreadPoolAwake } from "./system/thread-pool.ts";
 
 export type { CheckOptions, CheckReport };
 
@@ -62,9 +62,9 @@ async function finishedRun(
   options: CheckOptions,
 ): Promise<FinishedRun> {
   const { runCheck } = await import("./check/run/check.ts");
-  const { allowingReduce } = await import("./options/implied-reduce.ts");
-  const { withSizes } = await import("./options/several-sizes.ts");
-  const { rawOptionsOf } = await import("./options/program-options.ts");
+  const { allowingReduce } = await import("./check/options/implied-reduce.ts");
+  const { withSizes } = await import("./check/options/several-sizes.ts");
+  const { rawOptionsOf } = await import("./check/options/program-options.ts");
   const { withProgressCallback } = await import("./check/run/progress-callback.ts");
   const raw = rawOptionsOf(caller, options);
   const finished = await withProgressCallback(options, (hooks) =>
@@ -74,7 +74,7 @@ async function finishedRun(
   );
   const directory = options.checkpoint ?? options.disk;
   if (directory !== undefined)
-    (await import("./stored/checkpoints/checkpoints.ts")).settleCheckpoint(
+    (await import("./check/stored-searches/checkpoints/checkpoints.ts")).settleCheckpoint(
       directory,
       finished.result,
       options.continue === true,

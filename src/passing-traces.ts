@@ -2,8 +2,13 @@
  * Turns the behaviours of a spec into tests of the user's code. The spec runs in a separate thread, and the user's code
  * in the caller's. As with `check`, the implementation is imported lazily.
  */
-import { withThreadPoolAwake } from "./system/thread-pool.ts";
-import type { FollowOptions, FollowResult, PassingTraces, TraceOptions } from "./trace-tests/api.ts";
+import { withThreadPoolAwake } from "./base/os/thread-pool.ts";
+import type {
+  FollowOptions,
+  FollowResult,
+  PassingTraces,
+  TraceOptions,
+} from "./real-code/trace-tests/api.ts";
 
 export type {
   FollowOptions,
@@ -12,8 +17,8 @@ export type {
   PassingTrace,
   PassingTraces,
   TraceOptions,
-} from "./trace-tests/api.ts";
-export type { PlainState } from "./trace-tests/plain-types.ts";
+} from "./real-code/trace-tests/api.ts";
+export type { PlainState } from "./real-code/trace-tests/plain-types.ts";
 
 /**
  * Resolves to seeded random traces of a spec, as plain data. Further traces take the actions and reach the goals that
@@ -31,7 +36,7 @@ export async function passingTraces<S = unknown>(
   options: TraceOptions = {},
 ): Promise<PassingTraces<S>> {
   return withThreadPoolAwake(async () => {
-    const { collectTraces } = await import("./trace-tests/collect.ts");
+    const { collectTraces } = await import("./real-code/trace-tests/collect.ts");
     return (await collectTraces(specFileOrUrl, options)) as PassingTraces<S>;
   });
 }
@@ -58,7 +63,7 @@ export async function assertFollows<S = unknown, System = unknown>(
   const call = new Error();
   Error.captureStackTrace(call, assertFollows);
   return withThreadPoolAwake(async () => {
-    const { followTraces } = await import("./trace-tests/follow/follow.ts");
+    const { followTraces } = await import("./real-code/trace-tests/follow/follow.ts");
     return followTraces(specFileOrUrl, options as FollowOptions, call);
   });
 }

@@ -11,9 +11,10 @@
  *
  * The spec's functions are evaluated in a separate thread. As with `check`, the implementation is imported lazily.
  */
+
+import { withThreadPoolAwake } from "./base/os/thread-pool.ts";
 import type { Replay, ReplayOptions, ReplayStep } from "./check/replay/replay-options.ts";
 import type { ReplayedStep, ReplayReport } from "./report/formats/replay-json.ts";
-import { withThreadPoolAwake } from "./system/thread-pool.ts";
 
 export type { Replay, ReplayedStep, ReplayOptions, ReplayReport, ReplayStep };
 

@@ -3,8 +3,8 @@
 import { code, prose, table } from "./markdown.js";
 import { load } from "./package.js";
 
-/** @type {typeof import("../../src/options/option-table.ts")} */
-const { USAGES } = load("./dist/options/option-table.js");
+/** @type {typeof import("../../src/check/options/option-table.ts")} */
+const { USAGES } = load("./dist/check/options/option-table.js");
 /** @type {typeof import("../../src/cli/help/groups.ts")} */
 const { COMMAND_GROUPS } = load("./dist/cli/help/groups.js");
 /** @type {typeof import("../../src/cli/help/help.ts")} */
@@ -21,7 +21,7 @@ export function commandBlocks() {
 }
 
 /**
- * @param {import("../../src/options/option-table.ts").Command} command
+ * @param {import("../../src/check/options/option-table.ts").Command} command
  * @returns {string[]}
  */
 function sectionOf(command) {

@@ -8,7 +8,7 @@ import { commandsOf } from "../../bench/recorded-reports.js";
 const RAFT_LIBRARY = [
   "specs/raft-library.ts",
   "--set",
-  "driver=node test/driver/fixtures/full-raft-driver.mjs none",
+  "driver=node test/real-code/driver/fixtures/full-raft-driver.mjs none",
 ];
 
 /** This driver needs Maven and a JDK. So set ZOOKEEPER_DRIVER to the output of `node examples/drivers/build.js zookeeper 3.9.6`. */

@@ -2,8 +2,8 @@
 /** Decides which checks must be compared after edits of `specs`, and which files may then be recorded. */
 
 /**
- * @typedef {import("../../src/stored/upgrade/revision-rows.ts").Hashes} Hashes
- * @typedef {import("../../src/stored/upgrade/revision-rows.ts").Revision} Revision
+ * @typedef {import("../../src/check/stored-searches/upgrade/revision-rows.ts").Hashes} Hashes
+ * @typedef {import("../../src/check/stored-searches/upgrade/revision-rows.ts").Revision} Revision
  * @typedef {{ words: readonly string[], imports: readonly string[] }} Check `imports` includes the spec's own file
  * @typedef {{ file: string, present: Hashes, released?: Hashes | undefined, row?: Revision | undefined }} SpecFile
  */

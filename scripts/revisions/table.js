@@ -1,16 +1,16 @@
 // @ts-check
-/** Reads the files of `specs` with their rows, and writes src/stored/upgrade/revised-files.ts. */
+/** Reads the files of `specs` with their rows, and writes src/check/stored-searches/upgrade/revised-files.ts. */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { withRelease } from "./decide.js";
 
 // The import is by URL, so that the types can be checked where nothing is built.
 const { hashesOf, revisionOf, rowOf } =
-  /** @type {typeof import("../../src/stored/upgrade/revision-rows.ts")} */ (
-    await import(new URL("../../dist/stored/upgrade/revision-rows.js", import.meta.url).href)
+  /** @type {typeof import("../../src/check/stored-searches/upgrade/revision-rows.ts")} */ (
+    await import(new URL("../../dist/check/stored-searches/upgrade/revision-rows.js", import.meta.url).href)
   );
 
-const TABLE = new URL("../../src/stored/upgrade/revised-files.ts", import.meta.url);
+const TABLE = new URL("../../src/check/stored-searches/upgrade/revised-files.ts", import.meta.url);
 
 /** Users also run these specs where they are installed. The path is relative to `specs`, like that of every row. */
 const PAPER = "../examples/paper";
@@ -24,7 +24,7 @@ const NO_SPEC = /^bugs\/|(^|\/)manifest(\/|\.ts$)/;
  */
 export function specFilesOf(trees) {
   const rows = [...readFileSync(TABLE, "utf8").matchAll(/^ {2}"(.*)",$/gm)].map(([, row]) => revisionOf(row));
-  const formats = readFileSync(join(trees.released, "src/formats.ts"), "utf8");
+  const formats = readFileSync(join(trees.released, "src/base/formats.ts"), "utf8");
   const engine = Number(/ENGINE = (\d+)/.exec(formats)?.[1]);
   const filesIn = (/** @type {string} */ folder) =>
     readdirSync(join(trees.present, "specs", folder), { recursive: true, encoding: "utf8" });

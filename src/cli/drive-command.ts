@@ -1,17 +1,17 @@
 /** `dscheck drive`: takes the steps of a counterexample on a real library. */
 
+import { EXIT, wrongOption } from "../base/errors.ts";
+import { interruptible } from "../base/os/interrupt.ts";
+import { columns, hang } from "../base/text/layout.ts";
+import { printable } from "../base/text/printable.ts";
+import type { Arguments } from "../check/command-line/arguments.ts";
+import { notePolicyIn } from "../check/command-line/raw-options.ts";
+import { documentText, paint, print, width } from "../check/command-line/terminal.ts";
+import { type OnNote, SpecThread } from "../check/load/spec-thread.ts";
 import { policyFor, withNotes } from "../check/notes/conclude.ts";
 import { NoteLog } from "../check/notes/note-log.ts";
-import type { DriveRequest, DriveResult } from "../drive/drive.ts";
-import type { Arguments } from "../io/arguments.ts";
-import { notePolicyIn } from "../io/raw-options.ts";
-import { documentText, paint, print, width } from "../io/terminal.ts";
-import { type OnNote, SpecThread } from "../load/spec-thread.ts";
-import { columns, hang } from "../report/layout.ts";
-import { printable } from "../report/printable.ts";
+import type { DriveRequest, DriveResult } from "../real-code/replay/drive.ts";
 import { notesText } from "../report/text/notes-text.ts";
-import { EXIT, wrongOption } from "../system/errors.ts";
-import { interruptible } from "../system/interrupt.ts";
 
 const EXIT_CODES = { reproduced: EXIT.invariant, "not reproduced": EXIT.ok, "cannot follow": EXIT.mismatch };
 
@@ -41,8 +41,8 @@ export function driveInThread(
   request: DriveRequest,
   onNote: OnNote = new NoteLog().add,
 ): Promise<DriveResult> {
-  const thread = new SpecThread<typeof import("../drive/drive.ts")>(
-    new URL("../drive/drive.js", import.meta.url),
+  const thread = new SpecThread<typeof import("../real-code/replay/drive.ts")>(
+    new URL("../real-code/replay/drive.js", import.meta.url),
     {
       onNote,
     },

@@ -4,12 +4,12 @@
  * takes longer than checking a small model.
  */
 
-import type { Arguments } from "../io/arguments.ts";
-import { jsonText, print, warn } from "../io/terminal.ts";
-import type { Command } from "../options/option-table.ts";
-import { EXIT, InternalError, writeInternalError, wrongOption } from "../system/errors.ts";
-import { exitOnInterrupt } from "../system/interrupt.ts";
-import { withThreadPoolAwake } from "../system/thread-pool.ts";
+import { EXIT, InternalError, writeInternalError, wrongOption } from "../base/errors.ts";
+import { exitOnInterrupt } from "../base/os/interrupt.ts";
+import { withThreadPoolAwake } from "../base/os/thread-pool.ts";
+import type { Arguments } from "../check/command-line/arguments.ts";
+import { jsonText, print, warn } from "../check/command-line/terminal.ts";
+import type { Command } from "../check/options/option-table.ts";
 
 /** Runs a command line, given without node and the script, and then exits the process. */
 export async function main(words: readonly string[]): Promise<void> {
@@ -45,7 +45,7 @@ function exitCodeOf(words: readonly string[]): Promise<number> {
 }
 
 async function run(words: readonly string[]): Promise<number> {
-  const { parseArguments } = await import("../io/arguments.ts");
+  const { parseArguments } = await import("../check/command-line/arguments.ts");
   const isTlc = words[0] === "tlc";
   const asksHelp = words.some((word) => /^--?h(elp)?$/.test(word));
   if (isTlc && !asksHelp && !words.includes("--version"))
@@ -57,13 +57,13 @@ async function run(words: readonly string[]): Promise<number> {
     return EXIT.ok;
   }
   if (given.flags.has("version")) {
-    const { packageVersion } = await import("../system/version.ts");
+    const { packageVersion } = await import("../base/os/version.ts");
     await print(`${packageVersion()}\n`);
     return EXIT.ok;
   }
-  const { formatOf } = await import("../io/raw-options.ts");
+  const { formatOf } = await import("../check/command-line/raw-options.ts");
   const json = formatOf(given) === "json";
-  const { withPackagedSpecs } = await import("../io/packaged-spec.ts");
+  const { withPackagedSpecs } = await import("../check/command-line/packaged-spec.ts");
   const specs = withPackagedSpecs(given.command, given.specs, warn);
   if (given.command === "tlc")
     throw wrongOption("tlc must be the first argument: dscheck tlc [options] Spec");
@@ -97,14 +97,14 @@ const COMMANDS: Readonly<Record<Exclude<Command, "tlc">, () => Promise<RunComman
 
 /** Prints an error in one line, or with the details for a bug report if it is internal. Returns the exit code. */
 async function reportError(error: unknown, words: readonly string[]): Promise<number> {
-  const { errorData } = await import("../system/error-data.ts");
+  const { errorData } = await import("../check/errors/error-data.ts");
   const { code, message, stack } = errorData(error);
   if (stack !== null) writeInternalError(stack);
   else warn(message);
-  const { wantsJson } = await import("../io/arguments.ts");
+  const { wantsJson } = await import("../check/command-line/arguments.ts");
   if (wantsJson(words)) {
     const { errorReport } = await import("../report/formats/failed-run.ts");
-    const { packageVersion } = await import("../system/version.ts");
+    const { packageVersion } = await import("../base/os/version.ts");
     const document = errorReport(packageVersion(), { code, message, action: null });
     // Ignore a failure to print the JSON: the error message has already gone to standard error.
     await print(jsonText(document)).catch(() => {});

@@ -5,11 +5,9 @@
  * It checks no deadlock and no temporal property, and has no cross-check.
  */
 
+import { ObjectionError, objectionIn, withSpecError } from "../engine/objections/objection-error.ts";
 import { STOP } from "../engine/stop.ts";
 import { CONTROL } from "../engine/store/memory.ts";
-import { leadsToRefusal } from "../plan/next-plan.ts";
-import { ObjectionError, objectionIn, withSpecError } from "../plan/objection-error.ts";
-import { isForAnyRounds, type Plan } from "../plan/plan.ts";
 import { obstaclesTo } from "../search/attempt/obstacles.ts";
 import { AUDIT } from "../search/audit/control.ts";
 import { noteMissingSenders, watchSenders } from "../search/audit/senders.ts";
@@ -19,6 +17,8 @@ import { nameOfFinding } from "../search/finding-names.ts";
 import { methodOn } from "../search/methods/method-on-model.ts";
 import { REDUCE } from "../search/methods/reduce-control.ts";
 import { PHASE } from "../search/phase.ts";
+import { leadsToRefusal } from "../search/plan/next-plan.ts";
+import { isForAnyRounds, type Plan } from "../search/plan/plan.ts";
 import type { Obstacles, PropertyResult } from "../search/result.ts";
 import type { Outcomes } from "../search/result-data.ts";
 import type { WorkerProgram } from "../search/worker.ts";
@@ -28,9 +28,6 @@ import type { Model } from "../spec/model/model.ts";
 import { noInitialState } from "../spec/model/wording.ts";
 import { Growth } from "./advice/growth.ts";
 import { Slowness } from "./advice/slowness.ts";
-import { type BoxSearch, searchBoxes } from "./box-search.ts";
-import { STATE_SLOTS, type Watchers } from "./box-space.ts";
-import { expectNoKeptMessages, expectNoLearning } from "./checks/kept-messages.ts";
 import { watchForPaths } from "./paths/turns.ts";
 import { breaksRounds, OF_ROUNDS, unfitSteps, whyNotReduced } from "./reduce-off.ts";
 import { TestsApart } from "./rounds/apart/tests-apart.ts";
@@ -42,7 +39,10 @@ import { PropertyReads } from "./rounds/property-reads.ts";
 import { type RelaxedRun, relaxedRunOf } from "./rounds/relaxed/relaxed-run.ts";
 import { Remarks } from "./rounds/remarks.ts";
 import type { Rounds, RoundsSetup } from "./rounds/rounds.ts";
-import { traceReporter, tracingProgram } from "./traces.ts";
+import { type BoxSearch, searchBoxes } from "./sets/box-search.ts";
+import { STATE_SLOTS, type Watchers } from "./sets/box-space.ts";
+import { expectNoKeptMessages, expectNoLearning } from "./sets/checks/kept-messages.ts";
+import { traceReporter, tracingProgram } from "./sets/traces.ts";
 
 export class ReducedProgram {
   /** Null until the search has ended. */

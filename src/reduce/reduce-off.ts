@@ -1,13 +1,13 @@
 /** The objections of `--reduce`, and the reasons why it does not apply to a model. */
 
-import type { Reason } from "../plan/objection.ts";
-import { ObjectionError } from "../plan/objection-error.ts";
+import type { Reason } from "../engine/objections/objection.ts";
+import { ObjectionError } from "../engine/objections/objection-error.ts";
 import type { SearchOptions } from "../search/options.ts";
 import type { SourceLocation } from "../spec/call-site.ts";
 import { isTemporal } from "../spec/model/definitions.ts";
 import type { Model } from "../spec/model/model.ts";
 import { isTargeted } from "../spec/selection.ts";
-import { hasOutboxes, nodeSetsOf } from "./components.ts";
+import { hasOutboxes, nodeSetsOf } from "./sets/components.ts";
 
 /** The objections that a spec raises by breaking a condition of `m.rounds`. */
 export const OF_ROUNDS: readonly Reason[] = [

@@ -1,8 +1,8 @@
 /** The unchecked assumptions of a verdict. Every report takes them from here, so a new source needs no change there. */
 
-import type { SwitchedOffShortcut } from "../plan/objection.ts";
+import { listed } from "../base/text/layout.ts";
+import type { SwitchedOffShortcut } from "../engine/objections/objection.ts";
 import type { SearchResult } from "../search/result.ts";
-import { listed } from "./layout.ts";
 import type { RunInfo } from "./run-info.ts";
 import type { Shortcuts } from "./shortcuts.ts";
 

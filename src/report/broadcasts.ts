@@ -1,7 +1,7 @@
 /** Folds the receivers of a broadcast, and other lists of nodes, for the terminal and the viewer. */
 
-import type { TraceMessage } from "../step/trace.ts";
-import { groups } from "../util/maps.ts";
+import { groups } from "../base/maps.ts";
+import type { TraceMessage } from "../engine/step/trace.ts";
 import { formatMessage } from "./itf.ts";
 
 /** Lists names, and writes three or more consecutive ones as a range: `n1, n3..n5`. */

@@ -5,7 +5,7 @@
  * Compared by position, a list that loses its first item changes everywhere. So text reports show the removed and added
  * items. JSON reports still go by position (`changesByPosition`), as recorded traces are compared that way.
  */
-import type { Itf, ItfState, TraceMessage, TraceStep } from "../step/trace.ts";
+import type { Itf, ItfState, TraceMessage, TraceStep } from "../engine/step/trace.ts";
 import {
   commonEnds,
   commonItems,

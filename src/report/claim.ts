@@ -1,4 +1,4 @@
-import { OUTCOMES, type TraceStep, type Violation, type ViolationKind } from "../step/trace.ts";
+import { OUTCOMES, type TraceStep, type Violation, type ViolationKind } from "../engine/step/trace.ts";
 
 /** Returns the `expect` of a scenario that replays a violation, such as `violated:ElectionSafety`; null if none. */
 export function claimOf(kind: string, property: string): string | null {

@@ -4,9 +4,9 @@
  * A doubt changes the kind of a pass, but not its verdict.
  */
 
+import { isOfProperty, type Violation, type ViolationKind } from "../engine/step/trace.ts";
 import { stopTraits } from "../engine/stop.ts";
 import type { BoundResult, SearchFailure, SearchResult, Unjudged, Verdict } from "../search/result.ts";
-import { isOfProperty, type Violation, type ViolationKind } from "../step/trace.ts";
 import { assumptionsOf } from "./assumptions.ts";
 import { queuedOf } from "./counts.ts";
 import { isTemporal } from "./lasso.ts";

@@ -1,6 +1,7 @@
 /** The counts of a search in words. A reduced search counts sets of states or cases, and has no depth. */
+
+import { grouped, plural } from "../base/text/layout.ts";
 import type { PathCounts, SearchResult, SetCounts } from "../search/result.ts";
-import { grouped, plural } from "./layout.ts";
 
 interface Counted {
   readonly states: SearchResult["states"];

@@ -8,7 +8,7 @@ import type {
   StepChange,
   TraceMessage,
   TraceStep,
-} from "../step/trace.ts";
+} from "../engine/step/trace.ts";
 import { format, formatMessage, listItems, recordFields, same, setMembers } from "./itf.ts";
 import { stepName } from "./notation.ts";
 

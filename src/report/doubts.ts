@@ -2,8 +2,9 @@
  * Lists all doubts of a check: the mistakes that the compiler or the search has noticed, and the ways in which a pass
  * has tested less than the spec declares. src/check/notes/conclude.ts decides what they mean for the exit code.
  */
+
+import type { Place } from "../engine/step/trace.ts";
 import type { PropertyResult, SearchResult } from "../search/result.ts";
-import type { Place } from "../step/trace.ts";
 import { judgementOf, lacksTemporal } from "./conclusion.ts";
 import { isTemporal } from "./lasso.ts";
 import { distinctNotes, idOfNote, type Note } from "./notes.ts";

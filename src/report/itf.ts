@@ -1,5 +1,5 @@
 /** Inspects, compares and formats values in ITF, the Informal Trace Format of Apalache and Quint. */
-import type { Itf } from "../step/trace.ts";
+import type { Itf } from "../engine/step/trace.ts";
 import { type Notation, notation } from "./notation.ts";
 
 export type ItfFields = { readonly [field: string]: Itf };

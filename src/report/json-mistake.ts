@@ -1,6 +1,6 @@
 /** Locates the first error in invalid JSON (RFC 8259), because `JSON.parse` does not do so in every engine. */
 import { type ParseError, parse, printParseErrorCode } from "jsonc-parser";
-import { inLine } from "./printable.ts";
+import { inLine } from "../base/text/printable.ts";
 
 /** The number of characters shown on each side of the error. */
 const CONTEXT = 24;

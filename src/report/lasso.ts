@@ -2,10 +2,11 @@
  * Describes a lasso, the counterexample to a temporal property: its loop, and why the loop is fair. If the behaviour
  * stops (stutters forever), `loopTo` is the last step itself; see `Ending`.
  */
+
+import { groups } from "../base/maps.ts";
+import { listed, plural } from "../base/text/layout.ts";
+import type { Ending, FairProcess, Violation } from "../engine/step/trace.ts";
 import type { PropertyResult } from "../search/result.ts";
-import type { Ending, FairProcess, Violation } from "../step/trace.ts";
-import { groups } from "../util/maps.ts";
-import { listed, plural } from "./layout.ts";
 
 /** Whether a property is about whole behaviours, so that no single state or step can violate it. */
 export function isTemporal(kind: PropertyResult["kind"]): boolean {

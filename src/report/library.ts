@@ -2,9 +2,10 @@
  * The steps of a real library, as its maintainer needs them: a delivery names its message, and the changes of the node
  * come before the records that the spec keeps for its properties.
  */
-import type { Itf, TraceStep } from "../step/trace.ts";
+
+import { plural } from "../base/text/layout.ts";
+import type { Itf, TraceStep } from "../engine/step/trace.ts";
 import { format, listItems, recordFields } from "./itf.ts";
-import { plural } from "./layout.ts";
 import { library } from "./notation.ts";
 
 /** A longer value of a message's field is left out, or replaced by the length of its list. */

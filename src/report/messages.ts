@@ -6,8 +6,8 @@
  * copy appeared or disappeared. Among equal copies, the oldest leaves first.
  */
 
-import type { Itf, TraceMessage, TraceStep } from "../step/trace.ts";
-import { cached } from "../util/maps.ts";
+import { cached } from "../base/maps.ts";
+import type { Itf, TraceMessage, TraceStep } from "../engine/step/trace.ts";
 import {
   commonEnds,
   copiesIn,

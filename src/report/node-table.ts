@@ -5,10 +5,10 @@
  * A row also has the values of the nodes whose field was not read. Only a value that was read has a `writtenAt`.
  */
 
-import type { Itf, ReadValue, Violation } from "../step/trace.ts";
-import { groups } from "../util/maps.ts";
+import { groups } from "../base/maps.ts";
+import { plural } from "../base/text/layout.ts";
+import type { Itf, ReadValue, Violation } from "../engine/step/trace.ts";
 import { fieldText, format, listItems, mapEntries, recordFields, same } from "./itf.ts";
-import { plural } from "./layout.ts";
 import { isOfView } from "./library.ts";
 import { notation, position } from "./notation.ts";
 import type { Declared } from "./run-info.ts";

@@ -1,6 +1,7 @@
 /** Selects TypeScript or TLA+ notation for printing values. The setting is global, since most report code needs it. */
-import type { TraceStep } from "../step/trace.ts";
-import { specScope } from "../util/spec-scope.ts";
+
+import { specScope } from "../base/spec-scope.ts";
+import type { TraceStep } from "../engine/step/trace.ts";
 
 /** TLA+ notation. A string that names a model value is printed without quotes. */
 export interface Notation {

@@ -3,10 +3,10 @@
  * trust a pass. Options and JSON fields call it a note. src/report/doubts.ts lists those of a check.
  */
 
+import { commaList } from "../base/comma-list.ts";
+import { addTo } from "../base/maps.ts";
+import { listed, plural } from "../base/text/layout.ts";
 import type { Note } from "../search/result.ts";
-import { commaList } from "../util/comma-list.ts";
-import { addTo } from "../util/maps.ts";
-import { listed, plural } from "./layout.ts";
 
 export type { Note };
 

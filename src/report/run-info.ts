@@ -1,5 +1,7 @@
 /** The plain data that reports need about a run, in addition to the SearchResult. */
 
+import { listed } from "../base/text/layout.ts";
+import type { Place, Subformula } from "../engine/step/trace.ts";
 import type {
   AppliedFault,
   DeclaredCheck,
@@ -9,8 +11,6 @@ import type {
   Remark,
   SearchResult,
 } from "../search/result.ts";
-import type { Place, Subformula } from "../step/trace.ts";
-import { listed } from "./layout.ts";
 import type { LibraryVariables, Notation } from "./notation.ts";
 import type { NoteFields } from "./notes.ts";
 import type { Shortcuts } from "./shortcuts.ts";

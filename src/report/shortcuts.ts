@@ -1,5 +1,5 @@
 /** The evidence for the shortcuts of a check, as data and in words. */
-import type { SwitchedOffShortcut } from "../plan/objection.ts";
+import type { SwitchedOffShortcut } from "../engine/objections/objection.ts";
 
 type ParameterValues = Readonly<Record<string, number | boolean | string>>;
 

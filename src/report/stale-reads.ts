@@ -1,8 +1,8 @@
 /**
  * A property may fail because a node lacks something, such as an entry in its log. No write explains that, so the causes
- * (step/causes.ts) cannot lead there. The steps of interest are the deliveries to that node that left the value unchanged.
+ * (engine/step/causes.ts) cannot lead there. The steps of interest are the deliveries to that node that left the value unchanged.
  */
-import type { ReadValue, Violation } from "../step/trace.ts";
+import type { ReadValue, Violation } from "../engine/step/trace.ts";
 
 /** Returns the values that the failure read after its guard, and of which no write mattered to it. */
 export function staleReads({ reads, causes = [] }: Violation): ReadValue[] {

@@ -1,16 +1,22 @@
 /**
  * Summarizes a counterexample in a few sentences, for readers who do not know the spec. Each sentence states one of
- * the highest-ranked causes (step/ranking.ts): a step, what it did, and which later step depended on that. If a
+ * the highest-ranked causes (engine/step/ranking.ts): a step, what it did, and which later step depended on that. If a
  * correct version of the spec is known, the summary begins with the first step that differs from it. Without such
  * evidence, it says which steps wrote the values that the property read, and does not say why the property failed.
  */
 
-import { type Cause, type Effect, OPERATIONS, type TraceMessage, type Violation } from "../step/trace.ts";
+import { listed } from "../base/text/layout.ts";
+import {
+  type Cause,
+  type Effect,
+  OPERATIONS,
+  type TraceMessage,
+  type Violation,
+} from "../engine/step/trace.ts";
 import { type Change, changesOf, isSetChange } from "./changes.ts";
 import { comparisonSentences } from "./difference.ts";
 import { format, formatMessage, recordFields } from "./itf.ts";
 import { fairnessSentences, lassoSentences } from "./lasso.ts";
-import { listed } from "./layout.ts";
 import { inNotation, stepName } from "./notation.ts";
 import type { RunInfo } from "./run-info.ts";
 import { staleReads } from "./stale-reads.ts";

@@ -1,5 +1,5 @@
 /** The clients' operations in a trace (`m.linearizable`), as sentences and as the rows of a timeline. */
-import type { OperationEvent, TraceStep } from "../step/trace.ts";
+import type { OperationEvent, TraceStep } from "../engine/step/trace.ts";
 import { format, recordFields } from "./itf.ts";
 
 /** One operation. `from` and `to` are the positions of its call and its end among the events of the timeline. */

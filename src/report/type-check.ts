@@ -1,6 +1,7 @@
 /** The result of type-checking a spec, and the doubts that follow from it. */
-import type { Place } from "../step/trace.ts";
-import { truncated } from "./layout.ts";
+
+import { truncated } from "../base/text/layout.ts";
+import type { Place } from "../engine/step/trace.ts";
 import type { Note } from "./notes.ts";
 
 export const TYPES_MODES = ["error", "note", "off"] as const;

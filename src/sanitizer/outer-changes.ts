@@ -5,9 +5,10 @@
  * An object is "outer" if it was created outside all evaluations. Other objects need no watching: they can outlive
  * their evaluation only by being stored in an outer object, and that store is recorded.
  */
+
+import { specScope } from "../base/spec-scope.ts";
 import { bundlePath, type SourceLocation } from "../spec/call-site.ts";
 import { factsAt } from "../spec/source-facts.ts";
-import { specScope } from "../util/spec-scope.ts";
 
 export const OUTER_CHANGES = "dscheck: outer changes";
 

@@ -3,7 +3,7 @@
  * comparisons and source maps refer to this text.
  */
 import { existsSync, readFileSync } from "node:fs";
-import { writeScratch } from "../files/scratch.ts";
+import { writeScratch } from "../base/files/scratch.ts";
 import { beforeEdits, type Shifts } from "./lint/edits.ts";
 import type { SourceFile } from "./lint/parsed-module.ts";
 

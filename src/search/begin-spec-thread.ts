@@ -1,14 +1,14 @@
 /** Sets up a thread that evaluates a spec's functions. */
 
+import { cached } from "../base/maps.ts";
 import { type FunctionKind, inWords, watchCalls } from "../engine/evaluation/call-frame.ts";
 import { evaluationBegins, evaluationEnds, watchOuterChanges } from "../sanitizer/outer-changes.ts";
 import { refuseMisuse } from "../sanitizer/patches/collections.ts";
-import { cached } from "../util/maps.ts";
 import { callBegins, callEnds, publishCalls } from "./spec-calls.ts";
 import "../sanitizer/patches/index.ts";
+import { specScope } from "../base/spec-scope.ts";
 import { printImmutable, refuseExit, replaceConsole } from "../sanitizer/patches/spec-console.ts";
 import { watchIdentityHashes } from "../sanitizer/reuse/identity-hashes.ts";
-import { specScope } from "../util/spec-scope.ts";
 
 let isPatched = false;
 

@@ -1,9 +1,9 @@
 /** Converts an error that was thrown during a search into the failure that is reported, or into an objection. */
 
 import { queuesToKeep } from "../engine/ignore/ignore-off.ts";
+import type { Objection } from "../engine/objections/objection.ts";
+import { ObjectionError } from "../engine/objections/objection-error.ts";
 import { SplitWanted } from "../engine/split/split-wanted.ts";
-import type { Objection } from "../plan/objection.ts";
-import { ObjectionError } from "../plan/objection-error.ts";
 import { callSite, ownPlaceOf } from "../spec/call-site.ts";
 import {
   AsymmetryError,

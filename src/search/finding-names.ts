@@ -1,6 +1,7 @@
 /** The names under which a search reports its findings. Each name is reported once. */
+
+import type { ViolationKind } from "../engine/step/trace.ts";
 import type { Model } from "../spec/model/model.ts";
-import type { ViolationKind } from "../step/trace.ts";
 
 export const DEADLOCK = "deadlock";
 

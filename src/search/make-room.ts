@@ -1,5 +1,5 @@
-import { MemoryGauge } from "./system/memory-gauge.ts";
-import { freeReserved } from "./system/reserved.ts";
+import { MemoryGauge } from "./memory/memory-gauge.ts";
+import { freeReserved } from "./memory/reserved.ts";
 import { endIdleThreads, hasRoomForReuse } from "./threads/pool.ts";
 
 /**

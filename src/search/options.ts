@@ -1,10 +1,11 @@
 /** The input of a search: the spec, the options, which can cross threads, and the hooks of the caller. */
-import type { Plan } from "../plan/plan.ts";
+
+import type { Violation } from "../engine/step/trace.ts";
 import type { Observation } from "../spec/notes.ts";
 import type { PropertySelection } from "../spec/selection.ts";
-import type { Violation } from "../step/trace.ts";
 import type { CheckpointOptions } from "./checkpoint/options.ts";
 import type { Task } from "./methods/search-kind.ts";
+import type { Plan } from "./plan/plan.ts";
 import type { Census, Progress } from "./result.ts";
 
 export interface SearchOptions {

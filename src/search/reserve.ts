@@ -1,5 +1,5 @@
 import { type MemoryNeeds, reserveMemory, type SharedMemory } from "../engine/store/memory.ts";
-import { holding } from "./system/reserved.ts";
+import { holding } from "./memory/reserved.ts";
 
 export class AddressSpaceError extends Error {
   override readonly name = "AddressSpaceError";

@@ -1,9 +1,9 @@
 /** The result of a search, as plain data that can cross threads and be printed. */
 
+import type { Objection, Suspicion } from "../engine/objections/objection.ts";
+import type { PathCounts } from "../engine/objections/paths.ts";
 import type { WholeReader } from "../engine/split/whole-reads.ts";
-import type { Objection, Suspicion } from "../plan/objection.ts";
-import type { PathCounts } from "../plan/paths.ts";
-import type { Attempt, Method } from "../plan/plan.ts";
+import type { Place, Violation } from "../engine/step/trace.ts";
 import type { DeclaredCheck } from "../spec/checks.ts";
 import type { AppliedFault } from "../spec/faults/applied.ts";
 import type { StandardFaultName } from "../spec/faults/index.ts";
@@ -11,7 +11,6 @@ import type { PropertyKind } from "../spec/model/definitions.ts";
 import type { Remark } from "../spec/model/front-end.ts";
 import type { Note } from "../spec/notes.ts";
 import type { IgnoreOff, MessagesToKeep } from "../spec/state/ignoring.ts";
-import type { Place, Violation } from "../step/trace.ts";
 import type { Census } from "./census/census-data.ts";
 import type { AddedBehaviour } from "./methods/relaxed.ts";
 import type { Sample } from "./methods/search-kind.ts";
@@ -22,6 +21,7 @@ import type {
   ToleratedStall,
   WalkCoverage,
 } from "./methods/simulation-result.ts";
+import type { Attempt, Method } from "./plan/plan.ts";
 
 // Reports may import types from this file, but not from the spec layer.
 export { addedInWords } from "./methods/relaxed.ts";

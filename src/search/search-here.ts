@@ -1,8 +1,8 @@
 /** Runs a search with one worker in this thread. That starts sooner, and the caller's properties can keep data. */
 
 import { queuesToKeep } from "../engine/ignore/ignore-off.ts";
+import type { Violation } from "../engine/step/trace.ts";
 import type { Model } from "../spec/model/model.ts";
-import type { Violation } from "../step/trace.ts";
 import { FOR_MESSAGES, followPlanHere } from "./attempt/in-thread.ts";
 import type { WorkerSetup } from "./context.ts";
 import type { SearchOptions } from "./options.ts";

@@ -5,9 +5,10 @@
  * A slot holds a count of call starts and ends, the length of the name (0 outside a call), a count of the call's waits
  * for a driver process (odd during a wait), and the name in UTF-8.
  */
+
+import { cached } from "../base/maps.ts";
+import { specScope } from "../base/spec-scope.ts";
 import type { Spec } from "../spec/define-spec.ts";
-import { cached } from "../util/maps.ts";
-import { specScope } from "../util/spec-scope.ts";
 
 const SLOT_BYTES = 256;
 const SLOT_WORDS = SLOT_BYTES / 4;

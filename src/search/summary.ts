@@ -1,8 +1,8 @@
 /** Builds the result of a search, but not its verdict, from the workers' outcomes or, if they did not finish, from their counters. */
 
+import type { Violation } from "../engine/step/trace.ts";
 import { FULL, STOP } from "../engine/stop.ts";
 import { CONTROL, coverageOf, type SharedMemory, STATS, total } from "../engine/store/memory.ts";
-import type { Violation } from "../step/trace.ts";
 import type { Halt } from "./attempt/outcome.ts";
 import { REDUCE } from "./methods/reduce-control.ts";
 import { hasTrait, isDepthFirst, sampleOf } from "./methods/search-kind.ts";

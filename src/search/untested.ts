@@ -6,11 +6,11 @@ import type { Engine } from "../engine/engine.ts";
 import { supposing } from "../engine/evaluation/evaluate-spec.ts";
 import { overdueIn, typeOf } from "../engine/parts/client-calls.ts";
 import type { Check } from "../engine/properties/check.ts";
+import { type Parts, Stepper, type Successor } from "../engine/step/stepper.ts";
 import type { Monitor } from "../spec/linearizable/monitor.ts";
 import { note } from "../spec/notes.ts";
 import { isOnlyRead } from "../spec/source-facts.ts";
 import type { StateVariable } from "../spec/state/state-variable.ts";
-import { type Parts, Stepper, type Successor } from "../step/stepper.ts";
 
 export function noteUntested(engine: Engine, check: Check): void {
   if (check.kind !== "invariant" || engine.model.frontEnd !== null) return;

@@ -13,12 +13,12 @@ import { BFS, WITH_CENSUS } from "./bfs/control.ts";
 import { currentTask } from "./current-task.ts";
 import { DISK } from "./disk/control.ts";
 import { LIVENESS } from "./liveness/control.ts";
+import { MemoryGauge } from "./memory/memory-gauge.ts";
 import { hasTrait } from "./methods/search-kind.ts";
 import { WALKS } from "./methods/walks-control.ts";
 import type { SearchHooks, SearchOptions } from "./options.ts";
 import { PHASE } from "./phase.ts";
 import { CallReader, type RunningCall } from "./spec-calls.ts";
-import { MemoryGauge } from "./system/memory-gauge.ts";
 import { type SearchSoFar, workersWanted } from "./threads/worker-demand.ts";
 
 /** The intervals at which the limits are checked and progress is reported. */

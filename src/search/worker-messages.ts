@@ -1,17 +1,17 @@
 /** The data that the main thread of a search and its workers exchange. */
 
+import type { Objection } from "../engine/objections/objection.ts";
+import type { Cause, Violation } from "../engine/step/trace.ts";
 import type { Full } from "../engine/stop.ts";
 import type { MemoryBuffers } from "../engine/store/memory.ts";
-import type { Objection } from "../plan/objection.ts";
-import type { Method } from "../plan/plan.ts";
 import type { OuterChange } from "../sanitizer/outer-changes.ts";
 import type { Model } from "../spec/model/model.ts";
 import type { Observation } from "../spec/notes.ts";
-import type { Cause, Violation } from "../step/trace.ts";
 import type { Halt } from "./attempt/outcome.ts";
 import type { CheckpointSchema } from "./checkpoint/checkpoint.ts";
 import type { LoadedSpec, SearchOptions, UnloadedSpec } from "./options.ts";
 import type { WalkerReport } from "./ordered/walk-program.ts";
+import type { Method } from "./plan/plan.ts";
 import type { Census, Effort } from "./result.ts";
 import type { Outcomes } from "./result-data.ts";
 

@@ -1,9 +1,9 @@
 /** Collects on the main thread what the workers of a search have found. */
 
+import { withCauses } from "../engine/step/ranking.ts";
+import type { Violation } from "../engine/step/trace.ts";
 import { distinctChanges, type OuterChange } from "../sanitizer/outer-changes.ts";
 import type { WalkerResults } from "../spec/model/ordered.ts";
-import { withCauses } from "../step/ranking.ts";
-import type { Violation } from "../step/trace.ts";
 import type { Halt } from "./attempt/outcome.ts";
 import type { SearchOptions } from "./options.ts";
 import type { WalkerReport } from "./ordered/walk-program.ts";

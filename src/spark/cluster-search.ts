@@ -2,11 +2,12 @@
  * The control loop of a breadth-first search on a cluster. The cluster stores the levels, expands each with any number
  * of processes, and keeps the new states as the next level. Committed levels survive the failure of those processes.
  */
+
+import type { Violation } from "../engine/step/trace.ts";
 import { CONTROL_WORDS } from "../engine/store/memory.ts";
 import type { SearchOptions } from "../search/options.ts";
 import type { Unjudged } from "../search/result.ts";
 import { type Ended, resultOf } from "../search/summary.ts";
-import type { Violation } from "../step/trace.ts";
 import type { Found } from "./blocks/exchange.ts";
 import type { Coordinator } from "./coordinator.ts";
 import { type Counted, NOTHING, type Progressed, progressOf, sumOf } from "./counts.ts";

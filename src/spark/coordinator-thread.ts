@@ -1,12 +1,12 @@
 /** The local thread that evaluates the spec for a search on Spark. It wraps a Coordinator. */
 
 import { basename } from "node:path";
+import { specScope } from "../base/spec-scope.ts";
+import { type ErrorData, thrownFrom } from "../check/errors/error-data.ts";
 import { type CheckRequest, prepare } from "../check/prepare/prepare.ts";
 import type { SearchOptions } from "../search/options.ts";
 import type { Remark } from "../spec/model/front-end.ts";
 import type { Use } from "../spec/model/ordered.ts";
-import { type ErrorData, thrownFrom } from "../system/error-data.ts";
-import { specScope } from "../util/spec-scope.ts";
 import { type Coordinator, coordinatorOf } from "./coordinator.ts";
 import type { FileCopies } from "./data-reads.ts";
 import { layoutOf, reserveTables } from "./level-tables.ts";

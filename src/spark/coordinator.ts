@@ -4,6 +4,10 @@
  */
 
 import { supposing } from "../engine/evaluation/evaluate-spec.ts";
+import { causesOf } from "../engine/step/causes.ts";
+import { withCauses } from "../engine/step/ranking.ts";
+import { Stepper } from "../engine/step/stepper.ts";
+import type { Violation } from "../engine/step/trace.ts";
 import { STOP } from "../engine/stop.ts";
 import { CONTROL, type SharedMemory, STATS } from "../engine/store/memory.ts";
 import { BFS } from "../search/bfs/control.ts";
@@ -16,10 +20,6 @@ import { type Outcomes, ResultData } from "../search/result-data.ts";
 import { explained } from "../search/trace/counterexample.ts";
 import type { Model } from "../spec/model/model.ts";
 import { noInitialState } from "../spec/model/wording.ts";
-import { causesOf } from "../step/causes.ts";
-import { withCauses } from "../step/ranking.ts";
-import { Stepper } from "../step/stepper.ts";
-import type { Violation } from "../step/trace.ts";
 import type { Found } from "./blocks/exchange.ts";
 import type { CountsSchema, Progressed } from "./counts.ts";
 import type { Marked } from "./expander.ts";

@@ -3,11 +3,11 @@
  * search different models. Data that cannot be compared gets a note. Runs on the main thread.
  */
 import { readFileSync } from "node:fs";
-import { isHashOf, keyedHash } from "../load/keyed-hashes.ts";
-import { READING_MODULES } from "../load/metafile.ts";
-import { isTla } from "../options/tla-files.ts";
+import { isHashOf, keyedHash } from "../check/load/keyed-hashes.ts";
+import { READING_MODULES } from "../check/load/metafile.ts";
+import { isTla } from "../check/options/tla-files.ts";
+import type { PresentSpec } from "../check/stored-searches/upgrade/evidence.ts";
 import type { Note } from "../spec/notes.ts";
-import type { PresentSpec } from "../stored/upgrade/evidence.ts";
 import { codeOfFailure, type DataRead, hashOfData } from "./data-reads.ts";
 import { isReadByNode } from "./environment.ts";
 import type { Committed } from "./stored-search.ts";

@@ -169,7 +169,7 @@ class Driver:
         self.send(self.search, self.search, asked["files"])
         self.runs: dict[range, RDD[ShuffledRow]] = {}
         last = last_commit(self.storage)
-        # The first levels are in Parquet if the search began in format 1 (src/formats.ts).
+        # The first levels are in Parquet if the search began in format 1 (src/base/formats.ts).
         self.parquet_levels: int = last.get("parquetLevels", last["depth"] + 1) if last else 0
         # Hadoop cannot read pickled rows from a path with one of these characters, so such a search stays in Parquet.
         self.needs_parquet = any(character in self.storage.path("").toUri().getPath() for character in ":,")

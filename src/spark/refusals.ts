@@ -1,7 +1,7 @@
 /** Refuses the specs and properties that a search on a cluster cannot check. */
 
-import { modelFeatures } from "../options/combinations/model-features.ts";
-import { refuseInMode } from "../options/combinations/refuse.ts";
+import { modelFeatures } from "../check/options/combinations/model-features.ts";
+import { refuseInMode } from "../check/options/combinations/refuse.ts";
 import type { Model } from "../spec/model/model.ts";
 import type { PropertySelection } from "../spec/selection.ts";
 

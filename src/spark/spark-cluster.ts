@@ -1,12 +1,12 @@
 /** Implements Cluster for one search, by requests to a Spark driver. */
 import { randomUUID } from "node:crypto";
+import { EXIT, UserError, wrongOption } from "../base/errors.ts";
+import { FORMATS } from "../base/formats.ts";
+import type { Locator } from "../check/load/source-map.ts";
 import type { Notebook } from "../check/notes/notebook.ts";
-import { FORMATS } from "../formats.ts";
-import type { Locator } from "../load/source-map.ts";
+import { withKeyedHashes } from "../check/stored-searches/checkpoints/same-spec.ts";
 import type { SparkRun } from "../search/result.ts";
 import type { Note } from "../spec/notes.ts";
-import { withKeyedHashes } from "../stored/checkpoints/same-spec.ts";
-import { EXIT, UserError, wrongOption } from "../system/errors.ts";
 import type { Found } from "./blocks/exchange.ts";
 import type { AskCoordinator, Cluster, ExpandedLevel } from "./cluster-search.ts";
 import type { Progressed } from "./counts.ts";

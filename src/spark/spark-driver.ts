@@ -7,10 +7,10 @@ import { realpathSync, statSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { delimiter, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { copyToScratch, removeTree } from "../files/scratch.ts";
-import { hashOf, toolHash } from "../load/content-hash.ts";
-import { EXIT, oneLine, UserError } from "../system/errors.ts";
-import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
+import { EXIT, oneLine, UserError } from "../base/errors.ts";
+import { copyToScratch, removeTree } from "../base/files/scratch.ts";
+import { removeDirectory, temporaryDirectory } from "../base/os/temporary-directory.ts";
+import { hashOf, toolHash } from "../check/load/content-hash.ts";
 import { type Frame, frameOf, LENGTHS_BYTES, lengthsIn } from "./frames.ts";
 import { whyEnded, whyFailed } from "./setup/failures.ts";
 

@@ -1,12 +1,12 @@
 /** The commit that the Spark driver stores for each level, and the conditions under which a search resumes from it. */
 import { isDeepStrictEqual } from "node:util";
+import { ENGINE, FORMATS } from "../base/formats.ts";
+import { differenceFrom, type SearchedSpec } from "../check/stored-searches/checkpoints/same-spec.ts";
+import { correctionsSince } from "../check/stored-searches/upgrade/corrections.ts";
+import { evidenceFrom, type PresentSpec } from "../check/stored-searches/upgrade/evidence.ts";
+import { withPresentPackage } from "../check/stored-searches/upgrade/revisions.ts";
 import { STATS } from "../engine/store/memory.ts";
-import { ENGINE, FORMATS } from "../formats.ts";
 import type { Observation } from "../spec/notes.ts";
-import { differenceFrom, type SearchedSpec } from "../stored/checkpoints/same-spec.ts";
-import { correctionsSince } from "../stored/upgrade/corrections.ts";
-import { evidenceFrom, type PresentSpec } from "../stored/upgrade/evidence.ts";
-import { withPresentPackage } from "../stored/upgrade/revisions.ts";
 import type { ExpandedLevel } from "./cluster-search.ts";
 import { type CountsSchema, type Progressed, sumOf } from "./counts.ts";
 import type { DataRead } from "./data-reads.ts";

@@ -1,4 +1,4 @@
-/** The entries of a spec's field `checks`. options/declared-checks.ts validates them. */
+/** The entries of a spec's field `checks`. check/options/declared-checks.ts validates them. */
 import type { FaultAmount } from "./faults/amounts.ts";
 import type { ParameterValue } from "./parameters.ts";
 import type { PropertyClass } from "./selection.ts";

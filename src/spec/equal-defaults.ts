@@ -5,7 +5,7 @@
  * whenever it may be due to a proxy.
  */
 import { is, isCollection, isImmutable, isList } from "immutable";
-import { specScope } from "../util/spec-scope.ts";
+import { specScope } from "../base/spec-scope.ts";
 import { RuleError } from "./errors.ts";
 import { isValueObject } from "./values/value.ts";
 

@@ -3,7 +3,7 @@
  * command maps the classes to exit codes.
  */
 
-import { specScope } from "../util/spec-scope.ts";
+import { specScope } from "../base/spec-scope.ts";
 import type { SourceLocation } from "./call-site.ts";
 
 /** An error in the spec itself, found while the spec is declared or evaluated. */

@@ -7,7 +7,7 @@
  * because each action and property has its own cache, and its first evaluation makes every note that a repeated one would.
  */
 
-import { specScope } from "../util/spec-scope.ts";
+import { specScope } from "../base/spec-scope.ts";
 import { callSite, type SourceLocation } from "./call-site.ts";
 import { Scoped } from "./scoped.ts";
 

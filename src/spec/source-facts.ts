@@ -3,7 +3,7 @@
  * them in each thread or process that imports it. A module that was not bundled has no facts.
  */
 
-import { specScope } from "../util/spec-scope.ts";
+import { specScope } from "../base/spec-scope.ts";
 import { bundlePath, type SourceLocation } from "./call-site.ts";
 
 /** The key of the global Map from the URL of a bundle to its facts. */

@@ -3,8 +3,8 @@
  * pattern also matches inside strings and comments. In a bundle, a function has the edits of the lint rules.
  */
 import { type AnyNode, type Options, Parser } from "acorn";
-import { cached } from "../util/maps.ts";
-import { specScope } from "../util/spec-scope.ts";
+import { cached } from "../base/maps.ts";
+import { specScope } from "../base/spec-scope.ts";
 import { unwrapped } from "./notes.ts";
 
 /** A node of the syntax tree. The `type` of a TypeScript node begins with "TS". */

@@ -3,7 +3,7 @@
  * the translator may rewrite it, and each phrase must occur in the translation. White space, parentheses, primes and
  * `[self]` are ignored.
  */
-import { cached, firstByKey } from "../util/maps.ts";
+import { cached, firstByKey } from "../base/maps.ts";
 
 const TOKEN = /"(?:\\.|[^"\n])*"|\[\s*self\s*\]|:=|\|\||[<>=/]=|\|->|<<|>>|\\\/|\/\\|\\[a-zA-Z]+|\w+|\S/g;
 const SYNONYMS: ReadonlyMap<string, string> = new Map([

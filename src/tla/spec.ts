@@ -1,13 +1,13 @@
 /** Builds a Spec from TLA+ modules and a configuration. Only the bundle of a `.tla` file imports this module. */
 
 import "../sanitizer/patches/index.ts";
+import { specScope } from "../base/spec-scope.ts";
 import { Spec } from "../spec/define-spec.ts";
 import { AssumptionError, ParameterError, UnsupportedError } from "../spec/errors.ts";
 import { NO_MESSAGE_FIELDS } from "../spec/front-end/guesses.ts";
 import { SEED } from "../spec/model/front-end.ts";
 import type { Model } from "../spec/model/model.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
-import { specScope } from "../util/spec-scope.ts";
 import { BeyondLimits, FalseAssumption, isStackOverflow, TlaError, UndefinedName } from "./errors.ts";
 import { subformulasOf } from "./explain/subformulas.ts";
 import { carriersOf } from "./guess/carriers.ts";

@@ -1,7 +1,7 @@
 /** The plain data that the main thread and the workers exchange for one batch of walks. */
 
-import type { ParameterValues } from "../bounds/declare.ts";
-import type { VariedChoice } from "../bounds/space.ts";
+import type { ParameterValues } from "../search/bounds/declare.ts";
+import type { VariedChoice } from "../search/bounds/space.ts";
 import type { FinderMethod, FixedSizes } from "../search/methods/simulation-result.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
 import type { CausedFailure, KnownCauses } from "./causes/traced.ts";

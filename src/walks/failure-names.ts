@@ -1,9 +1,9 @@
 /** A simulation reports each failure once. A failure is a property, except for stalls and for the crashes of a library. */
 
+import type { Violation } from "../engine/step/trace.ts";
 import type { PropertyDefinition } from "../spec/model/definitions.ts";
 import type { Model } from "../spec/model/model.ts";
 import { isByName, type PropertySelection, selectedAmong } from "../spec/selection.ts";
-import type { Violation } from "../step/trace.ts";
 import { nameOfText } from "./causes/error-texts.ts";
 
 /** Returns the rules that walks report without failing. There are none if the user has selected properties. */

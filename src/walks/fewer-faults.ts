@@ -1,5 +1,5 @@
 /** The models of `--vary` that have no faults, or only one kind. */
-import type { SizedModel } from "../bounds/declare.ts";
+import type { SizedModel } from "../search/bounds/declare.ts";
 import { FAULT_KINDS, isFaultKind, kindOf } from "../spec/faults/kinds.ts";
 import type { VariedModels } from "./varied-models.ts";
 

@@ -9,13 +9,13 @@
  */
 
 import { ignoringLinks } from "../engine/ignore/ignored.ts";
+import type { Violation } from "../engine/step/trace.ts";
 import { hashOfState } from "../search/bfs/breadth-first.ts";
 import type { GuidedKind } from "../search/methods/search-kind.ts";
 import type { SearchOptions } from "../search/options.ts";
 import { reserve } from "../search/reserve.ts";
 import { memoryNeeds } from "../search/worker.ts";
 import type { Model } from "../spec/model/model.ts";
-import type { Violation } from "../step/trace.ts";
 import { keepMessages, ModelSystem } from "./model-system.ts";
 import { testedPath } from "./progress/violation.ts";
 import type { Path, Step, System } from "./system.ts";

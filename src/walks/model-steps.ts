@@ -2,6 +2,8 @@
  * The moves and steps of a model, on the engine's part ids and memoized evaluations. States are not stored, and there is
  * no symmetry reduction. Every order here depends on contents and never on ids, so all threads take the same walks.
  */
+
+import { groups } from "../base/maps.ts";
 import type { Engine } from "../engine/engine.ts";
 import type { Instance } from "../engine/evaluation/instances.ts";
 import { toItfName } from "../engine/itf.ts";
@@ -10,7 +12,6 @@ import { EMPTY_LINK } from "../engine/parts/part-values.ts";
 import { equalWords } from "../engine/parts/words.ts";
 import type { Model } from "../spec/model/model.ts";
 import { membersOf, nameOfId } from "../spec/values/ids.ts";
-import { groups } from "../util/maps.ts";
 import { type Effect, Evaluations } from "./evaluations.ts";
 import { type Move, NO_NODE, type Offer, type Step } from "./system.ts";
 

@@ -1,8 +1,8 @@
 /** One worker's walks on an ordinary model, and on its models if the batch varies the parameters. */
 
-import type { SizedModel } from "../bounds/declare.ts";
 import { STOP } from "../engine/stop.ts";
 import { CONTROL, type SharedMemory } from "../engine/store/memory.ts";
+import type { SizedModel } from "../search/bounds/declare.ts";
 import type { SearchOptions } from "../search/options.ts";
 import { reserve } from "../search/reserve.ts";
 import { memoryNeeds, wipeMemory } from "../search/worker.ts";

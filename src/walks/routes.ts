@@ -1,6 +1,6 @@
 /** Turns the failing path of a walk, or of the search with few delays, into the route that a guided search confirms. */
 
-import type { SizedModel } from "../bounds/declare.ts";
+import type { SizedModel } from "../search/bounds/declare.ts";
 import type { Route } from "./batch.ts";
 import { guideOf } from "./guide.ts";
 import {

@@ -1,7 +1,7 @@
 /** The interface between a worker's loop of walks and the kind of model that it walks on. */
 
-import type { SizedModel } from "../bounds/declare.ts";
 import type { SharedMemory } from "../engine/store/memory.ts";
+import type { SizedModel } from "../search/bounds/declare.ts";
 import type { SearchOptions } from "../search/options.ts";
 import type { Spec } from "../spec/define-spec.ts";
 import type { Route, WalkReport, WalkScope } from "./batch.ts";

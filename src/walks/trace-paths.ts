@@ -1,6 +1,7 @@
 /** Follows the steps of a trace in a system. A step may match loosely: by its action and its ids. */
-import type { AttemptedStep, Violation } from "../step/trace.ts";
-import { firstByKey } from "../util/maps.ts";
+
+import { firstByKey } from "../base/maps.ts";
+import type { AttemptedStep, Violation } from "../engine/step/trace.ts";
 import type { Ids } from "./model-steps.ts";
 import type { ModelSystem } from "./model-system.ts";
 import type { Move, Path } from "./system.ts";

@@ -1,10 +1,11 @@
 /** The models that `--vary` tries: several numbers of nodes, each with generous budgets. A limit of 0 stays 0. */
-import type { SizedModel } from "../bounds/declare.ts";
-import { limitsOf } from "../bounds/sizes.ts";
-import { ModelSpace, type VariedChoice } from "../bounds/space.ts";
+
+import { firstByKey } from "../base/maps.ts";
+import type { SizedModel } from "../search/bounds/declare.ts";
+import { limitsOf } from "../search/bounds/sizes.ts";
+import { ModelSpace, type VariedChoice } from "../search/bounds/space.ts";
 import type { Spec } from "../spec/define-spec.ts";
 import type { PropertySelection } from "../spec/selection.ts";
-import { firstByKey } from "../util/maps.ts";
 
 /** Walks try these numbers of nodes besides the given one, if the spec allows them. */
 const NODE_COUNTS = [3, 4, 5, 7];

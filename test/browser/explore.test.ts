@@ -5,7 +5,7 @@ import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { dscheck, Scratch } from "../cli/binary.ts";
-import { explore, type Running } from "../explore/running.ts";
+import { explore, type Running } from "../viewer/explore/running.ts";
 import { launchBrowser } from "./chromium.ts";
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { shellWord } from "../../src/system/shell.ts";
+import { shellWord } from "../../src/base/os/shell.ts";
 import { inNewProcess, type Ran, Scratch } from "./binary.ts";
 import { COUNTER } from "./counter-text.ts";
 import { WRITTEN } from "./init/written-project.ts";

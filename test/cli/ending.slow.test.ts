@@ -38,7 +38,7 @@ test("an exit during a compilation leaves nothing on standard error", { tags: "c
   // esbuild reports a deadlock only if its ping, sent after a second, is unanswered too.
   const program = scratch.write(
     "exits-compiling.mjs",
-    `import { compile } from ${JSON.stringify(pathToFileURL(join(ROOT, "dist/load/compile.js")).href)};
+    `import { compile } from ${JSON.stringify(pathToFileURL(join(ROOT, "dist/check/load/compile.js")).href)};
 compile("${DIE_HARD}", ${JSON.stringify(join(scratch.directory, "out.mjs"))}, new Map(), null);
 setImmediate(() => {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1500);

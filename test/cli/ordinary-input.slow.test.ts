@@ -1,7 +1,7 @@
 /** Input as people, editors and shells write it. */
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { EXIT } from "../../src/system/errors.ts";
+import { EXIT } from "../../src/base/errors.ts";
 import { dscheck, Scratch } from "./binary.ts";
 
 const scratch = new Scratch();

@@ -2,7 +2,7 @@
 import { chmodSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { configOf } from "../ci-gate/queue.ts";
+import { configOf } from "../changes/gate/queue.ts";
 import { dscheck, Scratch, specText } from "./binary.ts";
 
 const scratch = new Scratch();

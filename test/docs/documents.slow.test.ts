@@ -8,8 +8,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { CHECK_FLAGS, COMMANDS, OPTION_TABLE } from "../../src/options/option-table.ts";
-import { EXIT } from "../../src/system/errors.ts";
+import { EXIT } from "../../src/base/errors.ts";
+import { CHECK_FLAGS, COMMANDS, OPTION_TABLE } from "../../src/check/options/option-table.ts";
 import { ROOT } from "../cli/binary.ts";
 import { skipPacking } from "../support/no-packing.ts";
 import { DocumentProject, LARGE_SAMPLES, sampleInRoot } from "./document-project.ts";

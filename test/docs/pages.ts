@@ -1,7 +1,7 @@
 /** The pages of the manual. */
 import { readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { slashed } from "../../src/system/paths.ts";
+import { slashed } from "../../src/base/os/paths.ts";
 
 /** The path of each page in docs/ and its folders, from the root of the repository. */
 export const PAGES: readonly string[] = readdirSync(fileURLToPath(new URL("../../docs", import.meta.url)), {

@@ -55,7 +55,7 @@ const commented = [
   ...MORE_FILES,
   "spec/model/implementation",
   "engine/identity/same",
-  "ci-gate/config",
+  "changes/gate/config",
 ]
   .map(declarationsIn)
   .join("\n")

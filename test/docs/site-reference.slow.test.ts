@@ -6,8 +6,8 @@ import { siteOf } from "../../.vitepress/pages.js";
 import { referencePages, shippedPages } from "../../.vitepress/reference/index.js";
 import { prose, table } from "../../.vitepress/reference/markdown.js";
 import { REFERENCE_TITLES } from "../../.vitepress/reference/titles.js";
-import { OPTIONS } from "../../src/io/arguments.ts";
-import { COMMANDS } from "../../src/options/option-table.ts";
+import { OPTIONS } from "../../src/check/command-line/arguments.ts";
+import { COMMANDS } from "../../src/check/options/option-table.ts";
 import { ROOT } from "../cli/binary.ts";
 
 let pages: Map<string, string>;

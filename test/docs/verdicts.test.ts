@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import type { Answer } from "../../src/drive/cluster.ts";
+import type { Answer } from "../../src/real-code/replay/cluster.ts";
 import { PAGES } from "./pages.ts";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
@@ -54,7 +54,7 @@ function documentedVerdicts(): string[] {
 }
 
 test("the manual's tables have exactly the verdicts that the commands print", () => {
-  const printed = ["src/cli", "src/ci-gate", "src/report"]
+  const printed = ["src/cli", "src/changes/gate", "src/report"]
     .flatMap(phrasesIn)
     .filter((phrase) => !NOT_VERDICTS.includes(phrase));
   expect(new Set(documentedVerdicts())).toEqual(new Set([...printed, ...OTHER_VERDICTS]));

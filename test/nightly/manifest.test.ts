@@ -7,7 +7,7 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import manifest from "../../specs/manifest.ts";
-import type { RecordedCheck } from "../../src/ci-gate/config.ts";
+import type { RecordedCheck } from "../../src/changes/gate/config.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
 import { isTemporal, type PropertyDefinition } from "../../src/spec/model/definitions.ts";
 import type { Model } from "../../src/spec/model/model.ts";

@@ -5,7 +5,7 @@
 // Resumes at any test.
 import { readFileSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
-import { inSpecs } from "../../src/system/packaged.ts";
+import { inSpecs } from "../../src/base/os/packaged.ts";
 import { judge } from "../support/mutants/judge.ts";
 import { RAFT, STAR, ZAB } from "../support/mutants/subjects.ts";
 

@@ -1,4 +1,4 @@
-/** Only src/files can change a file, and only the code that has directories of its own can do so without a check. */
+/** Only src/base/files can change a file, and only the code that has directories of its own can do so without a check. */
 import { readdirSync, readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { expect, test } from "vitest";
@@ -7,7 +7,7 @@ const SOURCE = new URL("../../src/", import.meta.url);
 
 const sources = readdirSync(SOURCE, { recursive: true, encoding: "utf8" })
   .map((name) => name.replaceAll("\\", "/"))
-  .filter((name) => /\.[cm]?[jt]sx?$/.test(name) && !/^(?:build|files)\//.test(name))
+  .filter((name) => /\.[cm]?[jt]sx?$/.test(name) && !name.startsWith("base/files/"))
   .map((name) => ({ name, text: readFileSync(new URL(name, SOURCE), "utf8") }));
 
 /** `writeSync` needs a descriptor, such as a pipe's, and `openSync` is tested below. */
@@ -53,7 +53,7 @@ test.each([
   expect(changesIn(text)).toHaveLength(1);
 });
 
-test("no file outside src/files can write or remove a file", () => {
+test("no file outside src/base/files can write or remove a file", () => {
   expect(sources.length).toBeGreaterThan(500);
   expect(sources.flatMap(({ name, text }) => changesIn(text).map((use) => `${name}: ${use}`))).toEqual([]);
 });
@@ -64,30 +64,30 @@ function importersOf(file: string): string[] {
 
 test("other code uses only the files that say whose file is written", () => {
   const entries = ["outputs.ts", "scratch.ts", "store.ts"];
-  const inner = readdirSync(new URL("files/", SOURCE)).filter((name) => !entries.includes(name));
+  const inner = readdirSync(new URL("base/files/", SOURCE)).filter((name) => !entries.includes(name));
   expect(inner.flatMap(importersOf)).toEqual([]);
 });
 
 test("only the users of temporary directories write without a check", () => {
   expect([...new Set(importersOf("scratch.ts").map(posix.dirname))].sort()).toEqual([
+    "base/os",
+    "changes/revisions",
     "check/debug",
+    "check/load",
     "check/types",
     "cli/bugs",
     "cli/init",
-    "driver",
-    "driver/live",
-    "driver/serve",
-    "io/revision",
-    "load",
+    "real-code/driver",
+    "real-code/driver/live",
+    "real-code/driver/serve",
     "sanitizer",
     "sanitizer/patches",
     "sanitizer/runtime",
     "spark",
-    "system",
   ]);
   expect(
     importersOf("outputs.ts").filter((name) =>
       /writeForSpec/.test(readFileSync(new URL(name, SOURCE), "utf8")),
     ),
-  ).toEqual(["load/data-files.ts"]);
+  ).toEqual(["check/load/data-files.ts"]);
 });

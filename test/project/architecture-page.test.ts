@@ -23,7 +23,7 @@ test("the list of folders has every folder of src and specs", () => {
 });
 
 test("the table of plans explains exactly the objections that nextPlan distinguishes", () => {
-  const distinguished = matchesIn("src/plan/next-plan.ts", /(?<=reason [!=]== ")[a-z-]+/g);
+  const distinguished = matchesIn("src/search/plan/next-plan.ts", /(?<=reason [!=]== ")[a-z-]+/g);
   const [table] = matchesIn("ARCHITECTURE.md", /^\| objection \|.*?\n\n/gms);
   const firstColumn = table.match(/^\|.*?\|/gm)!.join();
   expect(new Set(firstColumn.match(/(?<=`)[a-z-]+(?=`)/g))).toEqual(new Set(distinguished));

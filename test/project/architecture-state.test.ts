@@ -1,7 +1,7 @@
-/** A thread runs one spec after another, so changing state at a module's top level belongs in util/spec-scope.ts. */
+/** A thread runs one spec after another, so changing state at a module's top level belongs in base/spec-scope.ts. */
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { SpecScope } from "../../src/util/spec-scope.ts";
+import { SpecScope } from "../../src/base/spec-scope.ts";
 
 const SOURCE = new URL("../../src/", import.meta.url);
 
@@ -29,15 +29,15 @@ const LASTING = {
   ],
   "a `finally` restores it": [
     "sanitizer/patches/mistaken-keys.ts isLookingUp",
-    "report/layout.ts wholePaths",
+    "base/text/layout.ts wholePaths",
     "tla/values/chance.ts current",
     "tla/values/misses.ts misses",
   ],
   "only its differences count": ["tla/values/chance.ts drawCount", "tla/values/misses.ts missCount"],
   "it caches a pure function": [
-    "load/content-hash.ts tool",
-    "load/keyed-hashes.ts computed",
-    "load/lint-bundle.ts recent",
+    "check/load/content-hash.ts tool",
+    "check/load/keyed-hashes.ts computed",
+    "check/load/lint-bundle.ts recent",
   ],
   "it describes the thread or process": [
     "check/notes/note-log.ts printed",
@@ -46,18 +46,18 @@ const LASTING = {
     "check/run/process.ts running",
     "check/run/runner.ts staysInThisProcess",
     "check/run/runner.ts warm",
-    "system/interrupt.ts interruptedAt",
+    "base/os/interrupt.ts interruptedAt",
     "engine/loop/loop.ts sharingCount",
-    "search/system/memory-gauge.ts bytesBeside",
-    "search/system/memory-gauge.ts hasWarned",
-    "search/system/reserved.ts collect",
-    "search/system/reserved.ts heldCount",
+    "search/memory/memory-gauge.ts bytesBeside",
+    "search/memory/memory-gauge.ts hasWarned",
+    "search/memory/reserved.ts collect",
+    "search/memory/reserved.ts heldCount",
     "search/threads/import-bundle.ts jobCounts",
   ],
 };
 
 /** These run in a browser, in a process of their own, or in a thread that their entry point retires. */
-const NEVER_REUSED = /^(?:viewer\/|spark\/|driver\/(?:launcher|process-thread|serve\/))/;
+const NEVER_REUSED = /^(?:viewer\/app\/|spark\/|real-code\/driver\/(?:launcher|process-thread|serve\/))/;
 
 test("all other state of a module is in the spec's scope, unless the module retires its thread", () => {
   const files = readdirSync(SOURCE, { recursive: true, encoding: "utf8" })

@@ -1,6 +1,5 @@
 /** Who imports whom: the layers of the package, the places of its dependencies, and no paths of one machine. */
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
-import { builtinModules } from "node:module";
 import { join, posix } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
@@ -50,236 +49,83 @@ const sources = filesUnder("src").filter(isTypeScript);
 const specs = filesUnder("specs").filter(isTypeScript);
 const imports = [...sources, ...specs].flatMap((file) => importsOf(file, read(file)));
 
-/** A folder of `src`, or one of the exceptions of `layerOf`. */
-type Layer = keyof typeof MAY_IMPORT;
+const { dependencies, devDependencies } = JSON.parse(read("package.json"));
+const PACKAGES = Object.keys({ ...dependencies, ...devDependencies });
 
-function layerOf(file: string): Layer | null {
-  if (FRONT.includes(file)) return "front";
-  if (file === FORMATS) return "formats";
-  if (file.startsWith("src/engine/store/")) return "store";
-  if (file.startsWith("specs/")) return "specs";
-  const folder = /^src\/([\w-]+)\//.exec(file)?.[1];
-  return folder !== undefined && Object.hasOwn(MAY_IMPORT, folder) ? (folder as Layer) : null;
-}
-
-/** The exports of the package. */
-const FRONT = ["src/index.ts", "src/check.ts", "src/replay.ts", "src/passing-traces.ts"];
-
-/** Numbers alone, for all that reads and writes what is stored. */
-const FORMATS = "src/formats.ts";
-
-/** Installs the patches of Immutable.js; the entry points that can make a model import it. */
-const PATCHES = "src/sanitizer/patches/index.ts";
-
-/** The only file of `search` that may import `reduce` and `walks`. */
-const WORKER_ENTRY = "src/search/worker-thread.ts";
-
-const SEARCH_AND_BELOW = [
-  FORMATS,
-  ...["search", "sanitizer", "files", "step", "engine", "plan", "spec"].map((name) => `src/${name}/`),
-  "immutable",
+/** The folders of `src`, from the lowest. A file imports only its own folder and lower ones. */
+const LAYERS = [
+  "base",
+  "spec",
+  "engine",
+  "sanitizer",
+  "tla",
+  "search",
+  "walks",
+  "reduce",
+  "report",
+  "viewer",
+  "check",
+  "spark",
+  "real-code",
+  "changes",
+  "cli",
 ];
 
-/** What a report may know of a search. */
-const RESULTS = ["src/search/result.ts", "src/search/methods/simulation-result.ts"];
+/** What a report may know of a search: its result, as data. */
+const RESULTS = [
+  "src/search/result.ts",
+  "src/search/methods/simulation-result.ts",
+  "src/search/plan/plan.ts",
+  "src/engine/objections/objection.ts",
+  "src/engine/step/trace.ts",
+  "src/engine/stop.ts",
+];
 
-/** The layers of the main thread up to `check`, from the lowest. */
-const MAIN_THREAD = ["system", "options", "load", "stored", "simulate", "check"];
+/** Stricter rules. These folders import only themselves, `base`, and the files that begin like one in their list. */
+const ONLY: Readonly<Record<string, readonly string[]>> = {
+  "src/engine/store/": [],
+  "src/tla/": ["src/spec/", "src/sanitizer/patches/index.ts"],
+  "src/search/plan/": ["src/spec/", "src/engine/objections/", "src/engine/split/plan.ts"],
+  "src/report/": RESULTS,
+  "src/viewer/app/": ["src/report/", "src/viewer/explore/api.ts", ...RESULTS],
+};
 
-/** A layer of `MAIN_THREAD`, and the layers on which it builds. */
-function upTo(layer: string): string[] {
-  const own = MAIN_THREAD.slice(0, MAIN_THREAD.indexOf(layer) + 1);
-  return [
-    ...[...own, "report", "reduce", "walks", "bounds"].map((name) => `src/${name}/`),
-    ...SEARCH_AND_BELOW,
-  ];
-}
+/** The folders that run in a browser, or that only compute. */
+const WITHOUT_BUILT_INS = [
+  "src/spec/",
+  "src/engine/",
+  "src/search/bfs/",
+  "src/search/plan/",
+  "src/viewer/app/",
+];
 
-const CHECK_AND_BELOW = upTo("check");
-
-/** What each layer may import: prefixes of files, or packages. Built-in modules have a list of their own. */
-const MAY_IMPORT = {
-  util: [],
-  formats: [],
-  files: ["src/files/"],
-  spec: ["src/spec/", "immutable", "acorn", "leven"],
-  tla: ["src/tla/", "src/spec/", PATCHES, "immutable"],
-  // A plan holds the splits of variables, as data.
-  plan: ["src/plan/", "src/spec/", "src/engine/split/plan.ts"],
-  store: ["src/engine/store/"],
-  engine: ["src/plan/", "src/engine/", "src/spec/", "immutable"],
-  sanitizer: [
-    "src/sanitizer/",
-    "src/files/",
-    "src/engine/",
-    "src/step/",
-    "src/spec/",
-    "immutable",
-    "acorn",
-    "eslint-scope",
-  ],
-  step: ["src/step/", "src/engine/", "src/spec/", "immutable"],
-  conform: ["src/conform/", ...CHECK_AND_BELOW],
-  diff: ["src/diff/", "src/mutate/", ...CHECK_AND_BELOW],
-  mutate: ["src/mutate/", ...CHECK_AND_BELOW],
-  driver: [
-    FORMATS,
-    "src/driver/",
-    // The process for a driver's module compiles that module.
-    "src/load/bundle.ts",
-    "src/system/",
-    "src/files/",
-    "src/walks/",
-    "src/search/",
-    "src/report/",
-    "src/sanitizer/",
-    "src/step/",
-    "src/engine/",
-    "src/spec/",
-    "immutable",
-  ],
-  search: [...SEARCH_AND_BELOW, "worker-threads-pool"],
-  bounds: ["src/bounds/", ...SEARCH_AND_BELOW],
-  walks: ["src/walks/", "src/bounds/", ...SEARCH_AND_BELOW],
-  // A reduced search confirms and shrinks its traces with the code of the walks.
-  reduce: ["src/reduce/", "src/walks/", "src/bounds/", ...SEARCH_AND_BELOW],
-  report: [
-    FORMATS,
-    "src/report/",
-    ...RESULTS,
-    "src/engine/stop.ts",
-    "src/plan/objection.ts",
-    "src/plan/plan.ts",
-    "src/step/trace.ts",
-    // What the trace viewer shows, as data.
-    "src/viewer/source.ts",
-    "src/viewer/pack.ts",
-    "chalk",
-    "jsonc-parser",
-    "log-update",
-    "xmlbuilder2",
-  ],
-  // Runs in a browser: no part of the checker but how values are written and messages are followed.
-  viewer: [
-    "src/viewer/",
-    // What the live page and its server tell each other, as data.
-    "src/explore/api.ts",
-    ...RESULTS,
-    "src/step/trace.ts",
-    "src/report/run-info.ts",
-    // A report of another run, which the page opens.
-    "src/report/formats/json.ts",
-    "src/report/outcome.ts",
-    "src/report/counts.ts",
-    "src/report/itf.ts",
-    "src/report/notation.ts",
-    "src/report/changes.ts",
-    "src/report/broadcasts.ts",
-    "src/report/node-table.ts",
-    "src/report/library.ts",
-    "src/report/decoded.ts",
-    "src/report/json-mistake.ts",
-    "src/report/lasso.ts",
-    "src/report/messages.ts",
-    "src/report/layout.ts",
-    "src/report/printable.ts",
-    "src/report/timeline.ts",
-    "preact",
-    "preact/hooks",
-    "@preact/signals",
-  ],
-  explore: ["src/plan/", "src/explore/", "src/search/", "src/step/", "src/report/", "src/spec/"],
-  system: upTo("system"),
-  options: [...upTo("options"), "valibot"],
-  load: [...upTo("load"), "src/tla/", "esbuild", "acorn", "@sveltejs/acorn-typescript"],
-  stored: upTo("stored"),
-  simulate: upTo("simulate"),
-  check: [...CHECK_AND_BELOW, "src/tla/", "@jridgewell/sourcemap-codec"],
-  drive: ["src/drive/", "src/driver/", "src/io/", ...CHECK_AND_BELOW],
-  graph: ["src/graph/", "src/io/files.ts", ...CHECK_AND_BELOW],
-  "trace-tests": ["src/trace-tests/", "src/io/files.ts", "src/io/output-files.ts", ...CHECK_AND_BELOW],
-  "minimal-faults": ["src/minimal-faults/", ...CHECK_AND_BELOW],
-  spark: ["src/spark/", ...CHECK_AND_BELOW],
-  io: ["src/io/", ...CHECK_AND_BELOW, "yargs", "yargs/helpers", "yaml"],
-  "ci-gate": ["src/ci-gate/", "src/io/", "src/diff/", "src/mutate/", ...CHECK_AND_BELOW, "valibot"],
-  cli: ["src/", "cross-spawn", "esbuild", "immutable", "acorn", "@sveltejs/acorn-typescript"],
-  front: [
-    PATCHES,
-    ...MAIN_THREAD.map((name) => `src/${name}/`),
-    "src/report/",
-    ...RESULTS,
-    "src/spec/",
-    "src/step/trace.ts",
-    ...FRONT,
-    "src/trace-tests/",
-    "src/ci-gate/config.ts",
-    "src/cli/bugs/patterns.ts",
-    "src/cli/bugs/registry.ts",
-    "src/drive/map.ts",
-    "src/conform/map.ts",
-    "src/driver/implementation.ts",
-    "src/driver/serve/",
-    "src/diff/refinement/map.ts",
-    "src/engine/identity/same.ts",
-  ],
-  specs: ["specs/", "dscheck", "immutable"],
-} satisfies Record<string, readonly string[]>;
-
-/**
- * The command and `check()` read and write files; besides them only what starts threads, checkpoints, states on disk, and the
- * server of `explore`.
- */
-const MAY_IMPORT_BUILT_INS: readonly string[] = [
-  "src/cli/",
-  "src/ci-gate/",
-  "src/io/",
-  "src/files/",
-  "src/spark/",
-  ...MAIN_THREAD.map((name) => `src/${name}/`),
-  "src/conform/logs/",
-  "src/diff/",
-  "src/driver/",
-  "src/explore/server.ts",
-  "src/trace-tests/follow/",
-  "src/mutate/read-mutants.ts",
-  "src/sanitizer/printed.ts",
-  "src/sanitizer/runtime/",
+/** The files that still import a higher layer. */
+const UPWARD = [
+  "src/base/errors.ts",
+  "src/base/os/memory.ts",
+  "src/search/worker-thread.ts",
   "src/report/formats/html.ts",
-  "src/report/source-root.ts",
-  "src/search/checkpoint/checkpoint-file.ts",
-  "src/search/checkpoint/checkpoint-writer.ts",
-  "src/search/checkpoint/file-names.ts",
-  "src/search/disk/directory-storage.ts",
-  "src/search/disk/directory-watch.ts",
-  "src/search/ordered/walk-team.ts",
-  "src/walks/causes/cause-channel.ts",
-  "src/walks/lowering/along-trace.ts",
-  "src/walks/lowering/similar-paths.ts",
-  "src/search/system/",
-  "src/sanitizer/patches/",
-  "src/search/search.ts",
-  "src/tla/pluscal.ts",
-  "src/search/threads/",
-  "src/reduce/rounds/apart/second-worker.ts",
 ];
 
-const mayImportBuiltIns = (file: string): boolean =>
-  MAY_IMPORT_BUILT_INS.some((entry) => (entry.endsWith("/") ? file.startsWith(entry) : file === entry));
+const isIn = (file: string, prefixes: readonly string[]): boolean =>
+  prefixes.some((prefix) => file.startsWith(prefix));
 
-/** What is wrong with an import, or null. */
-function wrong({ file, specifier, target }: Import): string | null {
-  const says = `${file} imports ${specifier}`;
-  if (target.startsWith("node:")) return mayImportBuiltIns(file) ? null : says;
-  if (builtinModules.includes(target)) return `${says} without "node:"`;
-  const layer = layerOf(file);
-  if (layer === null) return `${file} is in no layer`;
-  // General helpers lie below all layers.
-  if (target.startsWith("src/util/") && layer !== "specs") return null;
-  if (file === WORKER_ENTRY && ["reduce", "walks"].includes(layerOf(target)!)) return null;
-  const allowed = MAY_IMPORT[layer].some((entry: string) =>
-    entry.endsWith("/") ? target.startsWith(entry) : target === entry,
+/** The files directly in `src` are the exports of the package, and lie above all layers. */
+function heightOf(file: string): number {
+  const height = LAYERS.indexOf(file.split("/")[1]);
+  return height === -1 ? LAYERS.length : height;
+}
+
+function isAllowed({ file, target }: Import): boolean {
+  if (file.startsWith("specs/"))
+    return target.startsWith("specs/") || ["dscheck", "immutable"].includes(target);
+  if (target.startsWith("node:")) return !isIn(file, WITHOUT_BUILT_INS);
+  if (!target.startsWith("src/")) return PACKAGES.some((name) => `${target}/`.startsWith(`${name}/`));
+  if (UPWARD.includes(file)) return true;
+  if (heightOf(target) > heightOf(file)) return false;
+  return Object.entries(ONLY).every(
+    ([folder, others]) => !file.startsWith(folder) || isIn(target, [folder, "src/base/", ...others]),
   );
-  return allowed ? null : says;
 }
 
 function importersOf(isWanted: (target: string) => boolean): string[] {
@@ -361,46 +207,35 @@ describe("reading imports", () => {
     expect(missing).toEqual([]);
   });
 
-  test("an import of a higher layer is reported", () => {
-    const told = (file: string, specifier: string) =>
-      importsOf(file, `import { x } from "${specifier}";`).map(wrong);
-    expect(told("src/engine/store/memo.ts", "../codec.ts")).toEqual([
-      "src/engine/store/memo.ts imports ../codec.ts",
-    ]);
-    expect(told("src/engine/store/memo.ts", "immutable")).toEqual([
-      "src/engine/store/memo.ts imports immutable",
-    ]);
-    expect(told("src/engine/parts/codec.ts", "node:fs")).toEqual([
-      "src/engine/parts/codec.ts imports node:fs",
-    ]);
-    expect(told("src/report/text/text.ts", "../../search/search.ts")).toEqual([
-      "src/report/text/text.ts imports ../../search/search.ts",
-    ]);
-    expect(told("src/search/worker.ts", "../walks/batch.ts")).toEqual([
-      "src/search/worker.ts imports ../walks/batch.ts",
-    ]);
-    expect(told("src/cli/main.ts", "fs")).toEqual(['src/cli/main.ts imports fs without "node:"']);
-    expect(told("src/engine/parts/codec.ts", "../spec/ids.ts")).toEqual([null]);
+  test.each([
+    ["src/engine/parts/codec.ts", "../../spec/values/ids.ts", true],
+    ["src/search/worker.ts", "../walks/batch.ts", false],
+    ["src/cli/main.ts", "../index.ts", false],
+    ["src/engine/store/memo.ts", "../layout.ts", false],
+    ["src/report/text/text.ts", "../../search/search.ts", false],
+    ["src/engine/parts/codec.ts", "node:fs", false],
+    ["src/cli/main.ts", "node:fs", true],
+    ["src/cli/main.ts", "fs", false],
+    ["specs/raft.ts", "../src/spec/index.ts", false],
+  ])("%s may import %s: %s", (file, specifier, allowed) => {
+    expect(importsOf(file, `import { x } from "${specifier}";`).map(isAllowed)).toEqual([allowed]);
   });
 });
 
 describe("layers", () => {
-  test("no file imports a higher layer", () => {
-    expect(imports.flatMap((one) => wrong(one) ?? [])).toEqual([]);
+  test("the layers are the folders of src, and there are at most 15", () => {
+    const folders = readdirSync(join(ROOT, "src")).filter((name) => !isTypeScript(name));
+    expect(folders.sort()).toEqual(LAYERS.toSorted());
+    expect(LAYERS.length).toBeLessThanOrEqual(15);
   });
 
-  test("each path that may import built-in modules imports one", () => {
-    const users = imports.filter(({ target }) => target.startsWith("node:")).map(({ file }) => file);
-    const unused = MAY_IMPORT_BUILT_INS.filter((entry) => !users.some((file) => file.startsWith(entry)));
-    expect(unused).toEqual([]);
+  test("no file imports a higher layer, not even for types or through import()", () => {
+    expect(imports.filter((one) => !isAllowed(one))).toEqual([]);
   });
 
-  test("the layers below the commands do not import each other in a cycle", () => {
-    const inner: readonly (Layer | null)[] = ["spec", "store", "engine", "step", "sanitizer", "search"];
-    const edges = imports
-      .map(({ file, target }) => [layerOf(file), layerOf(target)] as const)
-      .filter(([from, to]) => inner.includes(from) && inner.includes(to));
-    expect(onCycles(edges)).toEqual([]);
+  test("the stricter rules name only paths that exist", () => {
+    const named = [...Object.entries(ONLY).flat(2), ...WITHOUT_BUILT_INS];
+    expect(named.filter((path) => !existsSync(join(ROOT, path)))).toEqual([]);
   });
 
   test("no files of src or specs import each other in a cycle, not even for types or through import()", () => {
@@ -421,10 +256,9 @@ describe("layers", () => {
   );
 
   test("a TypeScript spec loads nothing of TLA+", () => {
-    const loader = "src/load/tla-bundle.ts";
-    expect(
-      importersOf((target) => layerOf(target) === "tla").filter((file) => layerOf(file) !== "tla"),
-    ).toEqual([loader]);
+    const loader = "src/check/load/tla-bundle.ts";
+    const isTla = (file: string): boolean => file.startsWith("src/tla/");
+    expect(importersOf(isTla).filter((file) => !isTla(file))).toEqual([loader]);
     expect(imports.filter(({ target, lazy }) => target === loader && !lazy)).toEqual([]);
   });
 
@@ -462,22 +296,26 @@ describe("layers", () => {
       chalk: ["src/report/text/style.ts"],
       "log-update": ["src/report/progress/progress.ts"],
       xmlbuilder2: ["src/report/formats/junit.ts"],
-      yargs: ["src/io/arguments.ts"],
+      yargs: ["src/check/command-line/arguments.ts"],
       "worker-threads-pool": ["src/search/threads/pool.ts"],
-      esbuild: ["src/load/compile.ts"],
-      yaml: ["src/io/yaml.ts"],
-      acorn: ["src/load/typescript-syntax.ts", "src/sanitizer/lint/syntax.ts", "src/spec/syntax-tree.ts"],
+      esbuild: ["src/check/load/compile.ts"],
+      yaml: ["src/check/trace-files/yaml.ts"],
+      acorn: [
+        "src/check/load/typescript-syntax.ts",
+        "src/sanitizer/lint/syntax.ts",
+        "src/spec/syntax-tree.ts",
+      ],
       "jsonc-parser": ["src/report/json-mistake.ts"],
       "@jridgewell/sourcemap-codec": ["src/check/debug/inline-map.ts"],
       valibot: [
-        "src/ci-gate/config-shape.ts",
-        "src/options/declared-checks.ts",
-        "src/options/option-reader.ts",
-        "src/options/shapes.ts",
+        "src/changes/gate/config-shape.ts",
+        "src/check/options/declared-checks.ts",
+        "src/check/options/option-reader.ts",
+        "src/check/options/shapes.ts",
       ],
       leven: ["src/spec/did-you-mean.ts"],
       "eslint-scope": ["src/sanitizer/lint/parsed-module.ts"],
-      "@sveltejs/acorn-typescript": ["src/load/typescript-syntax.ts"],
+      "@sveltejs/acorn-typescript": ["src/check/load/typescript-syntax.ts"],
     });
   });
 });
@@ -490,7 +328,7 @@ test("functions of a spec are called in one place", () => {
 });
 
 test("advice declares no model and starts no search, except through check/trials", () => {
-  const advising = ["src/check/advice/", "src/ci-gate/smaller", "src/ci-gate/coverage/"];
+  const advising = ["src/check/advice/", "src/changes/gate/smaller", "src/changes/gate/coverage/"];
   const files = sources.filter((file) => advising.some((start) => file.startsWith(start)));
   const tries = /\binstantiate\(|\bnew SpecThread\b|\b(?:reachVerdict|runAttempts|searchHere|checkApart)\(/;
   expect(files.length).toBeGreaterThan(20);

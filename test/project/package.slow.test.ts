@@ -11,7 +11,7 @@ import { ROOT, Scratch, usersEnvironment } from "../cli/binary.ts";
 import { COMPILER } from "../support/compiler.ts";
 
 const INSTALL_MS = 180_000;
-/** Made by src/viewer/build.js and src/build, not by the compiler. */
+/** Made by scripts/build, not by the compiler. */
 const BUNDLED = [
   "dist/native.cjs",
   "dist/native.mjs",

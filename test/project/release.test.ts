@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterEach, expect, test } from "vitest";
 import { parse } from "yaml";
 import { FROZEN_VERSIONS } from "../../scripts/frozen/releases.js";
-import { ENGINE } from "../../src/formats.ts";
+import { ENGINE } from "../../src/base/formats.ts";
 import { cleanEnvironment, ROOT, Scratch } from "../cli/binary.ts";
 import { NO_SHELL_SCRIPTS } from "../support/platform.ts";
 

@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { join, relative } from "node:path";
 import { expect, test } from "vitest";
-import { slashed } from "../../src/system/paths.ts";
+import { slashed } from "../../src/base/os/paths.ts";
 import { cleanEnvironment, ROOT } from "../cli/binary.ts";
 
 /** They have configurations of their own. */

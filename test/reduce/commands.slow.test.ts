@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { EXIT } from "../../src/system/errors.ts";
+import { EXIT } from "../../src/base/errors.ts";
 import { dscheck, Scratch, specText } from "../cli/binary.ts";
 
 const scratch = new Scratch();

@@ -2,10 +2,10 @@
 
 import { expect } from "vitest";
 import { EMPTY_LINK } from "../../src/engine/parts/part-values.ts";
+import { Stepper } from "../../src/engine/step/stepper.ts";
 import { STOP } from "../../src/engine/stop.ts";
 import { isTemporal } from "../../src/spec/model/definitions.ts";
 import type { Model } from "../../src/spec/model/model.ts";
-import { Stepper } from "../../src/step/stepper.ts";
 import type { TestOptions } from "../support/engine.ts";
 import { explore } from "../support/engine.ts";
 import { Reference } from "../support/reference.ts";

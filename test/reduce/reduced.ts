@@ -1,22 +1,22 @@
 /** The reduced search in this thread, and the states that its sets contain. */
 
+import { NOTHING_FOUND, type Reason } from "../../src/engine/objections/objection.ts";
+import { ObjectionError, objectionIn } from "../../src/engine/objections/objection-error.ts";
+import type { Violation } from "../../src/engine/step/trace.ts";
 import type { SharedMemory } from "../../src/engine/store/memory.ts";
-import { NOTHING_FOUND, type Reason } from "../../src/plan/objection.ts";
-import { ObjectionError, objectionIn } from "../../src/plan/objection-error.ts";
-import { isRefuting, type Plan } from "../../src/plan/plan.ts";
-import type { BoxSearch } from "../../src/reduce/box-search.ts";
-import type { Box } from "../../src/reduce/local-sets.ts";
 import { ReducedProgram } from "../../src/reduce/program.ts";
 import { OF_ROUNDS } from "../../src/reduce/reduce-off.ts";
 import { RefutingProgram } from "../../src/reduce/refute/program.ts";
+import type { BoxSearch } from "../../src/reduce/sets/box-search.ts";
+import type { Box } from "../../src/reduce/sets/local-sets.ts";
 import { FOR_MESSAGES, followPlanHere } from "../../src/search/attempt/in-thread.ts";
 import { methodOn } from "../../src/search/methods/method-on-model.ts";
 import type { SearchOptions } from "../../src/search/options.ts";
 import { withPlan } from "../../src/search/options.ts";
+import { isRefuting, type Plan } from "../../src/search/plan/plan.ts";
 import { type Outcomes, wipeMemory } from "../../src/search/worker.ts";
 import { takeSpecError } from "../../src/spec/errors.ts";
 import type { Model } from "../../src/spec/model/model.ts";
-import type { Violation } from "../../src/step/trace.ts";
 import type { TestOptions } from "../support/engine.ts";
 import { type Explored, reusedMemory, searchOptions } from "../support/engine.ts";
 

@@ -1,6 +1,6 @@
 /** Compares a reduced search with a recorded check of the manifest. */
 import { expect } from "vitest";
-import type { RecordedCheck } from "../../src/ci-gate/config.ts";
+import type { RecordedCheck } from "../../src/changes/gate/config.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
 import { isTemporal } from "../../src/spec/model/definitions.ts";
 import type { Model } from "../../src/spec/model/model.ts";

@@ -1,8 +1,8 @@
 /** The reduced search on small specs whose states can be counted by hand. */
 import { Record } from "immutable";
 import { describe, expect, test } from "vitest";
-import { Refinement } from "../../src/diff/refinement/map.ts";
-import { refiningSpec } from "../../src/diff/refinement/refining-spec.ts";
+import { Refinement } from "../../src/check/refinement/map.ts";
+import { refiningSpec } from "../../src/check/refinement/refining-spec.ts";
 import { STOP } from "../../src/engine/stop.ts";
 import { CONTROL } from "../../src/engine/store/memory.ts";
 import { assert, defineSpec } from "../../src/index.ts";

@@ -1,9 +1,9 @@
 /** A reduced search omits a state if it has the same state with larger budgets. This file tests that it omits no other. */
 import { isDeepStrictEqual } from "node:util";
 import { expect } from "vitest";
-import type { BoxSearch } from "../../src/reduce/box-search.ts";
-import { Budgets } from "../../src/reduce/dominance/budgets.ts";
-import { cached } from "../../src/util/maps.ts";
+import { cached } from "../../src/base/maps.ts";
+import type { BoxSearch } from "../../src/reduce/sets/box-search.ts";
+import { Budgets } from "../../src/reduce/sets/dominance/budgets.ts";
 import type { Explored } from "../support/engine.ts";
 import { findingsOf } from "./findings.ts";
 import { forEachState, type Reduced, stateCountOf } from "./reduced.ts";

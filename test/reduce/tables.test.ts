@@ -1,9 +1,17 @@
 /** Hashes only propose that two things are equal. A collision is too rare for a tiny spec, so these tests force one. */
 import { expect, test } from "vitest";
-import { Dominance } from "../../src/reduce/dominance/dominance.ts";
-import { Sketches } from "../../src/reduce/dominance/sketches.ts";
-import { hashWithout, united } from "../../src/reduce/expansion.ts";
-import { ABSENT, hashOfList, IdMap, Lists, PairMap, Rows, TripleCache } from "../../src/reduce/tables.ts";
+import { Dominance } from "../../src/reduce/sets/dominance/dominance.ts";
+import { Sketches } from "../../src/reduce/sets/dominance/sketches.ts";
+import { hashWithout, united } from "../../src/reduce/sets/expansion.ts";
+import {
+  ABSENT,
+  hashOfList,
+  IdMap,
+  Lists,
+  PairMap,
+  Rows,
+  TripleCache,
+} from "../../src/reduce/sets/tables.ts";
 import type { ModelValue } from "../../src/spec/values/ids.ts";
 import { modelOf } from "../support/engine.ts";
 import { agreed } from "./agreement.ts";

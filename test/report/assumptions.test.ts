@@ -1,7 +1,7 @@
 /** Every report names the assumptions of a verdict. */
 import { expect, test } from "vitest";
-import { ciAnnotations, ciMarkdown, ciSarif } from "../../src/ci-gate/documents.ts";
-import { footnoteLines } from "../../src/ci-gate/log/footnotes.ts";
+import { ciAnnotations, ciMarkdown, ciSarif } from "../../src/changes/gate/documents.ts";
+import { footnoteLines } from "../../src/changes/gate/log/footnotes.ts";
 import { githubReport } from "../../src/report/formats/github.ts";
 import { junitReport } from "../../src/report/formats/junit.ts";
 import { markdownReport } from "../../src/report/formats/markdown.ts";

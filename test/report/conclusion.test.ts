@@ -1,9 +1,11 @@
 /** Each kind of conclusion goes to each format, and all formats must claim the same. */
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import { verdictLabel } from "../../src/changes/gate/gate-text.ts";
+import { exitCodeOf } from "../../src/check/errors/exit-code.ts";
 import { doubtError } from "../../src/check/notes/conclude.ts";
-import { verdictLabel } from "../../src/ci-gate/gate-text.ts";
 import { replayText } from "../../src/cli/replay/replay-text.ts";
+import type { Violation } from "../../src/engine/step/trace.ts";
 import { scenarioOf } from "../../src/report/claim.ts";
 import { amended, type ConclusionKind, conclusionOf } from "../../src/report/conclusion.ts";
 import { REPORT_KINDS, type ReportKindName, reportFiles, textOfRun } from "../../src/report/formats/kinds.ts";
@@ -12,10 +14,8 @@ import { type Outcome, outcomeWords, type ReplayOutcome, TONES } from "../../src
 import type { RunInfo } from "../../src/report/run-info.ts";
 import type { Replayed } from "../../src/report/text/replay-lines.ts";
 import type { SearchResult, Verdict } from "../../src/search/result.ts";
-import type { Violation } from "../../src/step/trace.ts";
-import { exitCodeOf } from "../../src/system/exit-code.ts";
-import { snapshotOfReport } from "../../src/viewer/report-file.ts";
-import type { Snapshot } from "../../src/viewer/source.ts";
+import { snapshotOfReport } from "../../src/viewer/app/report-file.ts";
+import type { Snapshot } from "../../src/viewer/app/source.ts";
 import { shownBy } from "./pages.ts";
 import { PLAIN, reportInput, result, run, step, violation } from "./results.ts";
 
@@ -331,7 +331,7 @@ test.each([IMPURE, stop("interrupt")])(
   },
 );
 
-test.each(["report", "ci-gate", "cli/ci"])("src/%s does not read the verdict of a search", (folder) => {
+test.each(["report", "changes/gate", "cli/ci"])("src/%s does not read the verdict of a search", (folder) => {
   const root = new URL(`../../src/${folder}/`, import.meta.url);
   const readers = readdirSync(root, { recursive: true, encoding: "utf8" }).filter(
     (name) => name.endsWith(".ts") && /\bresult\.verdict\b/.test(readFileSync(new URL(name, root), "utf8")),

@@ -1,5 +1,6 @@
 /** What is told to have changed between two states. */
 import { expect, test } from "vitest";
+import type { Itf, TraceMessage } from "../../src/engine/step/trace.ts";
 import {
   changesBesideMessages,
   changesByPosition,
@@ -8,7 +9,6 @@ import {
   itemTexts,
 } from "../../src/report/changes.ts";
 import { format } from "../../src/report/itf.ts";
-import type { Itf, TraceMessage } from "../../src/step/trace.ts";
 
 const map = (...entries: [Itf, Itf][]): Itf => ({ "#map": entries });
 const set = (...members: Itf[]): Itf => ({ "#set": members });

@@ -1,11 +1,11 @@
 /** Runs that break a temporal property go on for ever: every kind of report says so, and none says what is not so. */
 import { expect, test } from "vitest";
+import type { Ending, Violation } from "../../src/engine/step/trace.ts";
 import { checkReport } from "../../src/report/formats/json.ts";
 import { REPORT_KINDS } from "../../src/report/formats/kinds.ts";
 import type { ReportInput } from "../../src/report/formats/report-input.ts";
 import { fairRows, lassoSentences, loopText } from "../../src/report/lasso.ts";
 import { textReport } from "../../src/report/text/text.ts";
-import type { Ending, Violation } from "../../src/step/trace.ts";
 import { fair, LASSO_RUN, LOOP, lassoResult, STOP, served } from "./lasso.ts";
 import { sarifErrors } from "./readers.ts";
 import { PLAIN, result } from "./results.ts";

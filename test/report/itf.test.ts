@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import type { Itf } from "../../src/engine/step/trace.ts";
 import { format, formatMessage, same } from "../../src/report/itf.ts";
-import type { Itf } from "../../src/step/trace.ts";
 
 test.each<[string, Itf, string]>([
   ["a record", { term: 1, role: "follower", votedFor: null }, "{term: 1, role: follower, votedFor: null}"],

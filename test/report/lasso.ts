@@ -1,6 +1,7 @@
 /** Counterexamples of temporal properties by hand: a loop in which a process never gets a lock, and a run that stops. */
+
+import type { FairProcess, ItfState, Violation } from "../../src/engine/step/trace.ts";
 import type { PropertyResult } from "../../src/search/result.ts";
-import type { FairProcess, ItfState, Violation } from "../../src/step/trace.ts";
 import { result, run, step, violation } from "./results.ts";
 
 const at = (...places: readonly string[]): ItfState => ({

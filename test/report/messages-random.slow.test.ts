@@ -2,15 +2,15 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { Stepper } from "../../src/engine/step/stepper.ts";
+import type { TraceStep } from "../../src/engine/step/trace.ts";
+import { traceStep } from "../../src/engine/step/trace-step.ts";
 import { listItems, mapEntries } from "../../src/report/itf.ts";
 import { fateOf, followMessages } from "../../src/report/messages.ts";
 import { Model } from "../../src/spec/model/model.ts";
 import type { NetworkKind } from "../../src/spec/networks.ts";
 import type { Addressed } from "../../src/spec/state/variables.ts";
 import type { ModelValue } from "../../src/spec/values/ids.ts";
-import { Stepper } from "../../src/step/stepper.ts";
-import type { TraceStep } from "../../src/step/trace.ts";
-import { traceStep } from "../../src/step/trace-step.ts";
 import { seedCount } from "../support/full.ts";
 
 type Node = ModelValue<"node">;

@@ -1,7 +1,7 @@
 /** Messages followed along traces: each copy from its sending to its end. */
 import { describe, expect, test } from "vitest";
+import type { Itf, ItfState, TraceMessage, TraceStep } from "../../src/engine/step/trace.ts";
 import { fateOf, followMessages, type MessageFate } from "../../src/report/messages.ts";
-import type { Itf, ItfState, TraceMessage, TraceStep } from "../../src/step/trace.ts";
 import { step } from "./results.ts";
 
 const RUN = { networks: ["net"], budgets: ["losses"] };

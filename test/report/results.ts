@@ -1,6 +1,7 @@
 /** Search results made by hand, for tests of what is made of them. */
 
-import type { CiRow } from "../../src/ci-gate/gate-text.ts";
+import type { CiRow } from "../../src/changes/gate/gate-text.ts";
+import type { ItfState, TraceStep, Violation } from "../../src/engine/step/trace.ts";
 import { doubtsOf } from "../../src/report/doubts.ts";
 import { checkReport } from "../../src/report/formats/json.ts";
 import type { ReportInput } from "../../src/report/formats/report-input.ts";
@@ -9,7 +10,6 @@ import type { RunInfo } from "../../src/report/run-info.ts";
 import { paintFor } from "../../src/report/text/style.ts";
 import type { TextOptions } from "../../src/report/text/text.ts";
 import type { SearchResult } from "../../src/search/result.ts";
-import type { ItfState, TraceStep, Violation } from "../../src/step/trace.ts";
 
 /** A search that ended well, but for what is given. */
 export function result(changes: Partial<SearchResult> = {}): SearchResult {

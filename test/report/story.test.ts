@@ -1,7 +1,7 @@
 /** The sentences that explain the cause of a failure. */
 import { describe, expect, test } from "vitest";
+import type { Cause, Itf } from "../../src/engine/step/trace.ts";
 import { storyOf } from "../../src/report/story.ts";
-import type { Cause, Itf } from "../../src/step/trace.ts";
 import { step, violation } from "./results.ts";
 
 const trace = [

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { Ajv, type ErrorObject, type SchemaObject } from "ajv";
 import { afterAll, expect, test } from "vitest";
-import { cached } from "../../src/util/maps.ts";
+import { cached } from "../../src/base/maps.ts";
 import { dscheck, Scratch } from "../cli/binary.ts";
 import { SCHEMAS, type SchemaName, schemaFile } from "./schemas.ts";
 
@@ -65,7 +65,7 @@ test.each<[subject: string, words: string[], fields: string[]]>([
   [
     "a library",
     [
-      "test/driver/fixtures/store.ts",
+      "test/real-code/driver/fixtures/store.ts",
       "--set",
       "bugs=trunc",
       "--simulate",

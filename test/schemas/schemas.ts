@@ -4,9 +4,9 @@ import { fileURLToPath } from "node:url";
 export const SCHEMAS = {
   check: { type: "CheckReport", source: "src/report/formats/json.ts" },
   replay: { type: "ReplayReport", source: "src/report/formats/replay-json.ts" },
-  diff: { type: "DiffReport", source: "src/diff/behaviour-diff.ts" },
-  "diff-repair": { type: "RepairReport", source: "src/diff/repair/repair-report.ts" },
-  "diff-reductions": { type: "ReductionsReport", source: "src/diff/reductions/reductions-report.ts" },
+  diff: { type: "DiffReport", source: "src/changes/diff/behaviour-diff.ts" },
+  "diff-repair": { type: "RepairReport", source: "src/changes/diff/repair/repair-report.ts" },
+  "diff-reductions": { type: "ReductionsReport", source: "src/changes/diff/reductions/reductions-report.ts" },
   script: { type: "ScriptLine", source: "src/report/formats/script.ts" },
 } as const;
 

@@ -1,10 +1,10 @@
 /** `m.reachable` with ranges. */
 import { expect, test } from "vitest";
 import { SLOTS_READ } from "../../src/engine/properties/read-sets.ts";
+import { reachedAt } from "../../src/engine/step/evaluate.ts";
+import { Stepper } from "../../src/engine/step/stepper.ts";
 import type { CheckpointSchema, StoredSearch } from "../../src/search/checkpoint/checkpoint.ts";
 import { withGoalRanges } from "../../src/search/checkpoint/goal-ranges.ts";
-import { reachedAt } from "../../src/step/evaluate.ts";
-import { Stepper } from "../../src/step/stepper.ts";
 import { explore, modelOf } from "../support/engine.ts";
 
 function modelWith(range: readonly number[], isGoal = (level: number, n: number): boolean => level === n) {

@@ -1,8 +1,8 @@
 /** The environment variables that the executors of a stored search have read. */
 import { afterEach, expect, test, vi } from "vitest";
+import type { PresentSpec } from "../../src/check/stored-searches/upgrade/evidence.ts";
 import { DataCheck } from "../../src/spark/data-check.ts";
 import { type DataRead, hashOfData } from "../../src/spark/data-reads.ts";
-import type { PresentSpec } from "../../src/stored/upgrade/evidence.ts";
 
 afterEach(() => vi.unstubAllEnvs());
 

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import raft from "../../specs/classic/raft-standard.ts";
-import { ENGINE, FORMATS } from "../../src/formats.ts";
+import { ENGINE, FORMATS } from "../../src/base/formats.ts";
 import { coordinatorOf } from "../../src/spark/coordinator.ts";
 import { NOTHING } from "../../src/spark/counts.ts";
 import { reserveTables } from "../../src/spark/level-tables.ts";

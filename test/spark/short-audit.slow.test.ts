@@ -1,6 +1,6 @@
 /** A cluster cannot audit, so `dscheck spark` first audits a short search in memory. */
 import { afterAll, expect, test } from "vitest";
-import { EXIT } from "../../src/system/errors.ts";
+import { EXIT } from "../../src/base/errors.ts";
 import { Scratch } from "../cli/binary.ts";
 import { onMockSpark, type Storage } from "../support/mock-spark.ts";
 import { NO_SPARK } from "../support/platform.ts";

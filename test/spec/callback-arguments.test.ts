@@ -1,7 +1,7 @@
 /** Every callback of a spec gets only its documented arguments, so a further parameter keeps its default. */
 import { List } from "immutable";
 import { beforeEach, describe, expect, test } from "vitest";
-import { refiningSpec } from "../../src/diff/refinement/refining-spec.ts";
+import { refiningSpec } from "../../src/check/refinement/refining-spec.ts";
 import { byzantineQuorum, defineRefinement, defineSpec, type Model, type State } from "../../src/index.ts";
 import { takeSpecError } from "../../src/spec/errors.ts";
 import { takeObservations } from "../../src/spec/notes.ts";

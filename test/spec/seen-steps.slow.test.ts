@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { EXIT } from "../../src/system/errors.ts";
+import { EXIT } from "../../src/base/errors.ts";
 import { dscheck, Scratch } from "../cli/binary.ts";
 
 const SPEC = "test/fixtures/seen-steps.ts";

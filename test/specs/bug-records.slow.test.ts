@@ -1,9 +1,9 @@
 /** The claims of each published bug that its declared models can confirm, without a search. */
 import { describe, expect, test } from "vitest";
 import records from "../../specs/bugs/index.ts";
-import { limitsOf } from "../../src/bounds/sizes.ts";
 import { bugOf } from "../../src/cli/bugs/recorded-repair.ts";
 import { type BugRun, firstFailure } from "../../src/cli/bugs/registry.ts";
+import { limitsOf } from "../../src/search/bounds/sizes.ts";
 import type { Model } from "../../src/spec/model/model.ts";
 import { selectedAmong } from "../../src/spec/selection.ts";
 import { modelOfRow } from "../reduce/rows.ts";

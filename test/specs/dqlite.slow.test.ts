@@ -1,8 +1,8 @@
 /** The disk of dqlite: which cause fails which assertion of a truncation. Both belong to one action, so the message is compared. */
 import { describe, expect, test } from "vitest";
 import dqlite from "../../specs/dqlite.ts";
-import { runScenario, type ScenarioRun, type ScenarioStep } from "../../src/step/scenario.ts";
-import { Stepper } from "../../src/step/stepper.ts";
+import { runScenario, type ScenarioRun, type ScenarioStep } from "../../src/engine/step/scenario.ts";
+import { Stepper } from "../../src/engine/step/stepper.ts";
 import type { Values } from "../nightly/comparison.ts";
 import { explore } from "../support/engine.ts";
 

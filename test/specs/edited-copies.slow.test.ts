@@ -1,7 +1,7 @@
 /** No shortcut hides a mistake that a user makes in a packaged spec, in a copy of it, or in a variant. */
 import { readFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
-import { inSpecs } from "../../src/system/packaged.ts";
+import { inSpecs } from "../../src/base/os/packaged.ts";
 import { Scratch } from "../cli/binary.ts";
 import { type CheckReport, checked } from "../support/check.ts";
 import { checkEdited } from "../support/mutants/edited-spec.ts";

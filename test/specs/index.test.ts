@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import bugs from "../../specs/bugs/index.ts";
 import manifest from "../../specs/manifest.ts";
+import { slashed } from "../../src/base/os/paths.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
-import { slashed } from "../../src/system/paths.ts";
 import { ROOT } from "../cli/binary.ts";
 import { table } from "../docs/spec-tables.ts";
 

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import checks from "../../specs/manifest.ts";
 import { SWITCHES } from "../../specs/raft/modules/index.ts";
-import type { ParameterValues } from "../../src/bounds/declare.ts";
-import { limitsOf } from "../../src/bounds/sizes.ts";
+import type { ParameterValues } from "../../src/search/bounds/declare.ts";
+import { limitsOf } from "../../src/search/bounds/sizes.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
 import type { Model } from "../../src/spec/model/model.ts";
 

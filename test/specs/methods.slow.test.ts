@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { methodChecks } from "../../specs/manifest/methods.ts";
-import { optionsOf } from "../../src/ci-gate/recorded-check.ts";
+import { optionsOf } from "../../src/changes/gate/recorded-check.ts";
 import { ROOT } from "../cli/binary.ts";
 import { type CheckOptions, checkedWithoutShortcutTest } from "../support/check.ts";
 

@@ -1,6 +1,6 @@
 /** The default check of five servers, whose counts the README and docs/about/PERFORMANCE.md give. */
 import { expect, test } from "vitest";
-import { inSpecs } from "../../src/system/packaged.ts";
+import { inSpecs } from "../../src/base/os/packaged.ts";
 import { checked } from "../support/check.ts";
 
 test("Raft holds with five servers", { tags: "costly", timeout: 400_000 }, async () => {

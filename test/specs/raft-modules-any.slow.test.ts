@@ -1,7 +1,7 @@
 /** Each module of Raft with any number of elections. A module must name its fields that hold terms. */
 import { afterAll, expect, test } from "vitest";
 import type { Switch } from "../../specs/raft/modules/index.ts";
-import { EXIT } from "../../src/system/errors.ts";
+import { EXIT } from "../../src/base/errors.ts";
 import { Scratch } from "../cli/binary.ts";
 import { type CheckOptions, checkedWithoutShortcutTest } from "../support/check.ts";
 

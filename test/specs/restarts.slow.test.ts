@@ -9,8 +9,8 @@ import raft from "../../specs/raft.ts";
 import raftModules from "../../specs/raft-modules.ts";
 import zab from "../../specs/zab.ts";
 import zookeeper from "../../specs/zookeeper.ts";
+import { Stepper } from "../../src/engine/step/stepper.ts";
 import type { Model, Spec } from "../../src/index.ts";
-import { Stepper } from "../../src/step/stepper.ts";
 import { explore, memoryFor } from "../support/engine.ts";
 import { sweepOf } from "../support/full.ts";
 

@@ -1,8 +1,9 @@
 /** Reads and runs the rows of `dscheck suite`, for the scripts that choose among them. */
+
+import { paint } from "../../dist/check/command-line/terminal.js";
 import { readBugs, recordedCheck } from "../../dist/cli/bugs/registry.js";
 import { readManifest, runSuite } from "../../dist/cli/suite/suite.js";
 import { suiteEnd, suiteHeader, suiteRowLines } from "../../dist/cli/suite/suite-text.js";
-import { paint } from "../../dist/io/terminal.js";
 
 export async function allRows() {
   const published = (await readBugs()).flatMap((bug) => bug.runs.map((run) => recordedCheck(bug, run)));

@@ -4,7 +4,7 @@
  * whose numbers come from a publication, TLC or a formula. With --smoke, it runs only every tenth row of that sample.
  */
 import { parseArgs } from "node:util";
-import { processorCount } from "../../dist/system/processors.js";
+import { processorCount } from "../../dist/base/os/processors.js";
 import { allRows, runRows } from "./suite-rows.js";
 
 const INDEPENDENT = ["published", "tlc", "formula"];

@@ -1,12 +1,12 @@
 /** Comparing what a search reports with what the oracle expects. */
 import { expect } from "vitest";
 import { toItf } from "../../src/engine/itf.ts";
+import { stateToItf } from "../../src/engine/step/step-text.ts";
+import type { ItfState, TraceStep, Violation } from "../../src/engine/step/trace.ts";
 import { STOP } from "../../src/engine/stop.ts";
 import type { BoundResult, PropertyResult, SearchResult } from "../../src/search/result.ts";
 import { isTemporal } from "../../src/spec/model/definitions.ts";
 import type { Model } from "../../src/spec/model/model.ts";
-import { stateToItf } from "../../src/step/step-text.ts";
-import type { ItfState, TraceStep, Violation } from "../../src/step/trace.ts";
 import type { Explored } from "./engine.ts";
 import { explore } from "./engine.ts";
 import { type Expected, Oracle, type Parts, type Successor } from "./oracle.ts";

@@ -1,7 +1,7 @@
 /** A cluster in this thread: every task is done by a process that knows nothing yet, unless it is told to keep them. */
 
-import { followPlan } from "../../src/plan/follow-plan.ts";
-import { objectionIn } from "../../src/plan/objection-error.ts";
+import { objectionIn } from "../../src/engine/objections/objection-error.ts";
+import { followPlan } from "../../src/search/plan/follow-plan.ts";
 import type { Found } from "../../src/spark/blocks/exchange.ts";
 import { type Cluster, searchOn } from "../../src/spark/cluster-search.ts";
 import { coordinatorOf } from "../../src/spark/coordinator.ts";

@@ -11,13 +11,13 @@ import { fileURLToPath } from "node:url";
 import { runAttempts } from "../../src/check/attempts/run-attempts.ts";
 import { splittingOf } from "../../src/engine/split/split-model.ts";
 import { reserveMemory, type SharedMemory, STATS, savepointWords } from "../../src/engine/store/memory.ts";
-import { type Asked, planFor } from "../../src/plan/plan.ts";
 import type { SearchOutcome } from "../../src/search/attempt/outcome.ts";
 import type { Checkpoint } from "../../src/search/checkpoint/checkpoint.ts";
 import { PARTITIONS } from "../../src/search/disk/state-bytes.ts";
 import { StateFiles } from "../../src/search/disk/state-files.ts";
 import type { Storage } from "../../src/search/disk/storage.ts";
 import type { SearchHooks, SearchOptions } from "../../src/search/options.ts";
+import { type Asked, planFor } from "../../src/search/plan/plan.ts";
 import type { SearchResult } from "../../src/search/result.ts";
 import { type AttemptSetup, type Searched, searchHere } from "../../src/search/search-here.ts";
 import { memoryNeeds, wipeMemory } from "../../src/search/worker.ts";
@@ -127,10 +127,10 @@ export type Explored = Searched;
 // The built package, past the test runner's own module loader: its threads import it as users do.
 const require = createRequire(import.meta.url);
 type SearchModule = typeof import("../../src/search/search.ts");
-type BundleModule = typeof import("../../src/load/bundle.ts");
+type BundleModule = typeof import("../../src/check/load/bundle.ts");
 const built = {
   search: (require("../../dist/search/search.js") as SearchModule).searchInThreads,
-  bundle: (require("../../dist/load/bundle.js") as BundleModule).bundle,
+  bundle: (require("../../dist/check/load/bundle.js") as BundleModule).bundle,
 };
 
 type Search<Outcome> = (

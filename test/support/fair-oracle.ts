@@ -5,9 +5,9 @@
 
 import { ask } from "../../src/engine/evaluation/evaluate-spec.ts";
 import { boundValue, productOf } from "../../src/engine/evaluation/instances.ts";
+import { type Parts, type Refused, Stepper } from "../../src/engine/step/stepper.ts";
 import type { PropertyDefinition } from "../../src/spec/model/definitions.ts";
 import type { Model } from "../../src/spec/model/model.ts";
-import { type Parts, type Refused, Stepper } from "../../src/step/stepper.ts";
 
 interface Node {
   readonly parts: Parts;

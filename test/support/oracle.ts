@@ -10,6 +10,7 @@
 import { evaluateAction } from "../../src/engine/evaluation/evaluate-spec.ts";
 import { type Instance, messagesFor, productOf } from "../../src/engine/evaluation/instances.ts";
 import { ObservedSource } from "../../src/engine/evaluation/observe.ts";
+import { Stepper } from "../../src/engine/step/stepper.ts";
 import { AssertionFailure, takeSpecError } from "../../src/spec/errors.ts";
 import { isTemporal, type PropertyDefinition } from "../../src/spec/model/definitions.ts";
 import type { Model } from "../../src/spec/model/model.ts";
@@ -24,7 +25,6 @@ import {
   type StateVariable,
 } from "../../src/spec/state/state-variable.ts";
 import { membersOf } from "../../src/spec/values/ids.ts";
-import { Stepper } from "../../src/step/stepper.ts";
 
 export type Parts = readonly unknown[];
 

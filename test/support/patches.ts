@@ -1,5 +1,5 @@
 /** A setup file of vitest. Tests that import files of src directly pass no entry point, so this does what one would do. */
 import "../../src/sanitizer/patches/index.ts";
-import { keepThreadPoolAwake } from "../../src/system/thread-pool.ts";
+import { keepThreadPoolAwake } from "../../src/base/os/thread-pool.ts";
 
 keepThreadPoolAwake();

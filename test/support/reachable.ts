@@ -1,8 +1,8 @@
 /** Which values servers have at the same time in some reachable state of a spec, whichever servers they are. */
 
-import { MemoizedSteps } from "../../src/diff/memoized-steps.ts";
+import { MemoizedSteps } from "../../src/changes/diff/memoized-steps.ts";
+import { Stepper } from "../../src/engine/step/stepper.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
-import { Stepper } from "../../src/step/stepper.ts";
 
 export function reachableTexts<Server>(
   spec: Pick<Spec, "resolve" | "instantiate">,

@@ -1,5 +1,5 @@
 /** The rows of the manifest that test/nightly/manifest.test.ts compares with the reference search. */
-import type { RecordedCheck } from "../../src/ci-gate/config.ts";
+import type { RecordedCheck } from "../../src/changes/gate/config.ts";
 
 /** The size limit in distinct states. The reference search takes some milliseconds for each. */
 export const STATES_MAX = 10_000;

@@ -2,9 +2,10 @@
  * The reference search, which is the test oracle for the parallel search. It is a breadth-first search that evaluates
  * the spec's functions in every state, without memoization, symmetry or threads. For small models only.
  */
+
+import { type Parts, type PropertyInstance, Stepper } from "../../src/engine/step/stepper.ts";
 import type { PropertyDefinition } from "../../src/spec/model/definitions.ts";
 import type { Model } from "../../src/spec/model/model.ts";
-import { type Parts, type PropertyInstance, Stepper } from "../../src/step/stepper.ts";
 
 export interface ReferenceResult {
   readonly generatedByDepth: number[];

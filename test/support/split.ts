@@ -3,8 +3,8 @@
 import { is, List, Map, Set } from "immutable";
 import type { Splits } from "../../src/engine/split/plan.ts";
 import { splitModel } from "../../src/engine/split/split-model.ts";
-import { splitsOf } from "../../src/plan/plan.ts";
 import { followPlanHere } from "../../src/search/attempt/in-thread.ts";
+import { splitsOf } from "../../src/search/plan/plan.ts";
 import { Record } from "../../src/spec/immutable.ts";
 import type { Model } from "../../src/spec/model/model.ts";
 import type { State, StateView } from "../../src/spec/state/state.ts";

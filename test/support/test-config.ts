@@ -1,7 +1,7 @@
 /** The settings that the configurations of vitest share. */
 import { fileURLToPath } from "node:url";
 import { mergeConfig, type TestUserConfig, type ViteUserConfig } from "vitest/config";
-import { keepThreadPoolAwake } from "../../src/system/thread-pool.ts";
+import { keepThreadPoolAwake } from "../../src/base/os/thread-pool.ts";
 import { fileTimes } from "./file-times.ts";
 import { plainExports } from "./plain-exports.ts";
 import { resume } from "./resume/plugin.ts";

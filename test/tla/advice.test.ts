@@ -1,7 +1,7 @@
 /** The engine's own messages, as a user of TLA+ gets them. */
 import { expect, test } from "vitest";
+import { errorData } from "../../src/check/errors/error-data.ts";
 import { failureOf } from "../../src/search/failure-of.ts";
-import { errorData } from "../../src/system/error-data.ts";
 import { explore } from "../support/engine.ts";
 import { modelOf, viewed } from "./temporal/cases.ts";
 

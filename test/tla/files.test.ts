@@ -1,7 +1,7 @@
 /** Json, CSV and IOUtils. The expected values are TLC's, except where a file is damaged. */
 import { readFileSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
-import { allowWrites, FilesOfBundle, filesRead, fileWarnings } from "../../src/load/data-files.ts";
+import { allowWrites, FilesOfBundle, filesRead, fileWarnings } from "../../src/check/load/data-files.ts";
 import { Program } from "../../src/tla/program.ts";
 import { LIVE } from "../../src/tla/run/run.ts";
 import { textOf } from "../../src/tla/values/text.ts";

@@ -1,8 +1,8 @@
 /** Steps and values as a reader of TLA+ gets them, and the remarks on a configuration. */
 import { expect, test } from "vitest";
+import { Stepper } from "../../src/engine/step/stepper.ts";
 import { format } from "../../src/report/itf.ts";
 import { inNotation } from "../../src/report/notation.ts";
-import { Stepper } from "../../src/step/stepper.ts";
 import { modelOf } from "./temporal/cases.ts";
 
 const model = (init: string, next: string, config = "") =>

@@ -1,10 +1,10 @@
 /** Formulas that read or change the run: the level, statistics, registers, Print, POSTCONDITION, _POSSIBLE and ALIAS. */
 
 import { expect, test, vi } from "vitest";
+import { exitCodeOf } from "../../src/check/errors/exit-code.ts";
+import type { Violation } from "../../src/engine/step/trace.ts";
 import { judged, judgementOf } from "../../src/report/conclusion.ts";
 import { resultOf } from "../../src/search/summary.ts";
-import type { Violation } from "../../src/step/trace.ts";
-import { exitCodeOf } from "../../src/system/exit-code.ts";
 import { specOfTla } from "../../src/tla/spec.ts";
 import type { TestOptions } from "../support/engine.ts";
 import { explore, searchOptions } from "../support/engine.ts";

@@ -11,7 +11,7 @@ const require = createRequire(import.meta.url);
 const { searchInThreads: search } =
   require("../../dist/search/search.js") as typeof import("../../src/search/search.ts");
 const { bundleTla } =
-  require("../../dist/load/tla-bundle.js") as typeof import("../../src/load/tla-bundle.ts");
+  require("../../dist/check/load/tla-bundle.js") as typeof import("../../src/check/load/tla-bundle.ts");
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());

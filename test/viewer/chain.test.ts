@@ -1,8 +1,8 @@
 /** What a failure goes back to, and how much of that is shown. */
 import { expect, test } from "vitest";
-import { chainOf, mostRelevant } from "../../src/viewer/diagram/chain.ts";
-import { shownSteps } from "../../src/viewer/diagram/diagram.ts";
-import type { Failure } from "../../src/viewer/source.ts";
+import { chainOf, mostRelevant } from "../../src/viewer/app/diagram/chain.ts";
+import { shownSteps } from "../../src/viewer/app/diagram/diagram.ts";
+import type { Failure } from "../../src/viewer/app/source.ts";
 import * as results from "../report/results.ts";
 import { diagram, FAILURE, holding, message, START, sending } from "./by-hand.ts";
 

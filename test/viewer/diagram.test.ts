@@ -1,9 +1,9 @@
 /** The space-time diagram: lanes, marks, and what is left of them when steps or lanes are hidden. */
 
 import { expect, test } from "vitest";
+import type { TraceStep } from "../../src/engine/step/trace.ts";
 import type { FaultKind } from "../../src/spec/faults/kinds.ts";
-import type { TraceStep } from "../../src/step/trace.ts";
-import { type Diagram, downRows, rowOf, shownSteps } from "../../src/viewer/diagram/diagram.ts";
+import { type Diagram, downRows, rowOf, shownSteps } from "../../src/viewer/app/diagram/diagram.ts";
 import * as results from "../report/results.ts";
 import { diagram, holding, message, START, sending } from "./by-hand.ts";
 import { syntheticTrace } from "./synthetic.ts";

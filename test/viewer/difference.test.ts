@@ -1,8 +1,8 @@
 /** Two states as one tree: what differs is marked, as deep as it lies and no wider. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import type { Itf } from "../../src/engine/step/trace.ts";
 import { same } from "../../src/report/itf.ts";
-import type { Itf } from "../../src/step/trace.ts";
 import {
   changeCount,
   childrenOf,
@@ -11,7 +11,7 @@ import {
   differencesOf,
   hasParts,
   matches,
-} from "../../src/viewer/page/changes.ts";
+} from "../../src/viewer/app/page/changes.ts";
 
 /** The leaves that are not as before: `path mark before after`. */
 function told(one: Difference): string[] {

@@ -1,8 +1,8 @@
 /** The lines of messages: where they run, that none runs through a mark or lies on another, and how they end. */
 import { describe, expect, test } from "vitest";
-import type { TraceStep } from "../../src/step/trace.ts";
-import { rowOf } from "../../src/viewer/diagram/diagram.ts";
-import { type Line, linesOf } from "../../src/viewer/diagram/lines.ts";
+import type { TraceStep } from "../../src/engine/step/trace.ts";
+import { rowOf } from "../../src/viewer/app/diagram/diagram.ts";
+import { type Line, linesOf } from "../../src/viewer/app/diagram/lines.ts";
 import * as results from "../report/results.ts";
 import { diagram, holding, message, NODES, START, SUBJECT, sending } from "./by-hand.ts";
 import { declared, nodeNames, syntheticTrace } from "./synthetic.ts";

@@ -1,6 +1,6 @@
 /** The address names a counterexample and a step; what makes no sense in it is the end of the first. */
 import { expect, test } from "vitest";
-import { addressOf, targetOf } from "../../src/viewer/link.ts";
+import { addressOf, targetOf } from "../../src/viewer/app/link.ts";
 
 test("counterexamples count from 1, steps from 0", () => {
   expect(addressOf({ trace: 0, step: 12 })).toBe("#v=1&s=12");

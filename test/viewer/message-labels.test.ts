@@ -1,8 +1,8 @@
 /** What is written at a message: its type, and no more than it takes to tell it from others of its type. */
 import { expect, test } from "vitest";
+import type { Itf } from "../../src/engine/step/trace.ts";
 import type { MessageCopy } from "../../src/report/messages.ts";
-import type { Itf } from "../../src/step/trace.ts";
-import { messageLabels } from "../../src/viewer/diagram/message-labels.ts";
+import { messageLabels } from "../../src/viewer/app/diagram/message-labels.ts";
 
 function labels(...messages: readonly Itf[]): string[] {
   const copies = messages.map(

@@ -1,10 +1,10 @@
 /** A JSON report as the page opens it: the same trace as the one that the run itself showed. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import type { Itf } from "../../src/engine/step/trace.ts";
 import { errorReport } from "../../src/report/formats/failed-run.ts";
 import { changedByPath, checkReport } from "../../src/report/formats/json.ts";
-import type { Itf } from "../../src/step/trace.ts";
-import { ReportFileError, snapshotOfReport, stateAfter } from "../../src/viewer/report-file.ts";
+import { ReportFileError, snapshotOfReport, stateAfter } from "../../src/viewer/app/report-file.ts";
 import * as results from "../report/results.ts";
 import { syntheticInput, syntheticTrace, withEnding } from "./synthetic.ts";
 

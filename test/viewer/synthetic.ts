@@ -2,9 +2,10 @@
  * Traces made by a small simulation, for the viewer: nodes that send, lose, double and receive messages, crash,
  * restart and are cut off. The same for the same numbers. Contents mean nothing; shapes are those of real traces.
  */
+
+import type { Itf, TraceMessage, TraceStep, Violation } from "../../src/engine/step/trace.ts";
 import type { ReportInput } from "../../src/report/formats/report-input.ts";
 import type { Declared } from "../../src/report/run-info.ts";
-import type { Itf, TraceMessage, TraceStep, Violation } from "../../src/step/trace.ts";
 import * as results from "../report/results.ts";
 
 export const PLACE = { file: "specs/made-up.ts", line: 12, column: 5 };

@@ -1,9 +1,9 @@
 /** What is written among the lanes: no text lies on another, on a mark or on a value, whatever the room. */
 import { describe, expect, test } from "vitest";
-import type { TraceStep } from "../../src/step/trace.ts";
-import { linesOf } from "../../src/viewer/diagram/lines.ts";
-import { placesOf, ROW } from "../../src/viewer/diagram/places.ts";
-import { type PlacedText, textsOf } from "../../src/viewer/diagram/texts.ts";
+import type { TraceStep } from "../../src/engine/step/trace.ts";
+import { linesOf } from "../../src/viewer/app/diagram/lines.ts";
+import { placesOf, ROW } from "../../src/viewer/app/diagram/places.ts";
+import { type PlacedText, textsOf } from "../../src/viewer/app/diagram/texts.ts";
 import * as results from "../report/results.ts";
 import { diagram, holding, message, START, SUBJECT, sending } from "./by-hand.ts";
 import { declared, nodeNames, syntheticTrace } from "./synthetic.ts";

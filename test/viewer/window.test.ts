@@ -1,6 +1,6 @@
 /** Which rows are drawn, and how far is scrolled: as few as can be seen, and as little as is needed. */
 import { expect, test } from "vitest";
-import { isDrawn, scrollFor, windowOf } from "../../src/viewer/diagram/window.ts";
+import { isDrawn, scrollFor, windowOf } from "../../src/viewer/app/diagram/window.ts";
 
 test("a long list draws only the visible rows, and some around them", () => {
   expect(windowOf(40_000, 800, 40, 2000)).toEqual({ first: 994, end: 1026 });

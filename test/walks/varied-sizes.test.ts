@@ -1,8 +1,8 @@
 /** The values that `--vary` gives to the sizes of a spec without a parameter `nodes`. */
 import { expect, test } from "vitest";
-import { Sizes } from "../../src/bounds/sizes.ts";
-import type { VariedChoice } from "../../src/bounds/space.ts";
 import { defineSpec, flag, integer } from "../../src/index.ts";
+import { Sizes } from "../../src/search/bounds/sizes.ts";
+import type { VariedChoice } from "../../src/search/bounds/space.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
 import { VariedModels } from "../../src/walks/varied-models.ts";
 

@@ -3,8 +3,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import raft from "../../specs/raft.ts";
+import { keysText, parseKeys } from "../../src/check/options/repeat-keys.ts";
 import { defineSpec, faultBudget, integer, type Model } from "../../src/index.ts";
-import { keysText, parseKeys } from "../../src/options/repeat-keys.ts";
 import { guideOf, statesOf } from "../../src/walks/guide.ts";
 import { ModelSystem } from "../../src/walks/model-system.ts";
 import { Random } from "../../src/walks/random.ts";

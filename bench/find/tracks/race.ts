@@ -3,9 +3,9 @@
  * The course of a track depends on no other track. So each runs only once, however many races it is part of.
  */
 import type { Spec } from "dscheck";
-import type { ParameterValues } from "../../../src/bounds/declare.ts";
-import { planFor } from "../../../src/plan/plan.ts";
-import { cached } from "../../../src/util/maps.ts";
+import { cached } from "../../../src/base/maps.ts";
+import type { ParameterValues } from "../../../src/search/bounds/declare.ts";
+import { planFor } from "../../../src/search/plan/plan.ts";
 import type { WalkBatch } from "../../../src/walks/batch.ts";
 import { SLICE } from "../../../src/walks/finder/finder.ts";
 import type { FinderOrder } from "../../../src/walks/finder/order.ts";

@@ -1,11 +1,11 @@
 /** Adds advice to the progress of a large search, so that the user need not stop it to get the advice. */
 
-import type { Locator } from "../../load/source-map.ts";
-import type { CheckedOptions } from "../../options/options.ts";
 import { switchedOffInWords } from "../../report/assumptions.ts";
 import type { Need, RunInfo } from "../../report/run-info.ts";
 import type { SearchHooks } from "../../search/options.ts";
 import type { Progress } from "../../search/result.ts";
+import type { Locator } from "../load/source-map.ts";
+import type { CheckedOptions } from "../options/options.ts";
 import { shortcutAdvice } from "./speed.ts";
 
 /** A search is large once it reaches one of these. Either count takes about five seconds for a variant of Raft. */

@@ -1,8 +1,8 @@
 /** The advice after a counterexample. */
 
-import type { CheckedOptions } from "../../options/options.ts";
 import { type Advice, type RunInfo, usersCommand } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
+import type { CheckedOptions } from "../options/options.ts";
 
 export function diagramAdvice(run: RunInfo, { violations }: SearchResult, options: CheckedOptions): Advice[] {
   // `dscheck tlc` has other options.

@@ -3,12 +3,12 @@
  * `--vary`. A spec may refuse a fault or have nothing to vary, so the candidates are tested before one is printed.
  */
 
-import type { Proposal } from "../../options/changes.ts";
-import { withValues } from "../../options/changes.ts";
-import { commandFor, decisive } from "../../options/check-words.ts";
-import type { CheckedOptions } from "../../options/options.ts";
 import type { Advice } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
+import type { Proposal } from "../options/changes.ts";
+import { withValues } from "../options/changes.ts";
+import { commandFor, decisive } from "../options/check-words.ts";
+import type { CheckedOptions } from "../options/options.ts";
 import type { AdvisedCheck, Trials } from "../trials/trials.ts";
 import { answerOr } from "../trials/tried.ts";
 import { hasWorkForWalks } from "./next-commands.ts";

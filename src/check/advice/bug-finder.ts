@@ -1,5 +1,5 @@
 /** Builds the command that looks for a bug of unknown size: a simulation, with `--vary` if the spec has something to vary. */
-import { simulateCommand, simulationOptions } from "../../options/simulate-command.ts";
+import { simulateCommand, simulationOptions } from "../options/simulate-command.ts";
 import type { Trials } from "../trials/trials.ts";
 import { answerOr } from "../trials/tried.ts";
 

@@ -1,16 +1,16 @@
 /** Builds the `diff` command that takes a counterexample as the evidence of its bug, and checks the repair. */
 
 import { extname } from "node:path";
-import type { ParameterValues } from "../../bounds/declare.ts";
-import { withValues } from "../../options/changes.ts";
-import type { GivenParameter } from "../../options/option-table.ts";
-import { optionWords, parameterWords } from "../../options/option-words.ts";
-import type { CheckedOptions } from "../../options/options.ts";
+import { shellCommand } from "../../base/os/shell.ts";
+import type { Violation } from "../../engine/step/trace.ts";
 import type { RunInfo } from "../../report/run-info.ts";
+import type { ParameterValues } from "../../search/bounds/declare.ts";
 import type { SearchResult } from "../../search/result.ts";
-import type { Violation } from "../../step/trace.ts";
-import { shellCommand } from "../../system/shell.ts";
 import { type Values, versionName } from "../compare/repair.ts";
+import { withValues } from "../options/changes.ts";
+import type { GivenParameter } from "../options/option-table.ts";
+import { optionWords, parameterWords } from "../options/option-words.ts";
+import type { CheckedOptions } from "../options/options.ts";
 import type { Trials } from "../trials/trials.ts";
 import { answerOr } from "../trials/tried.ts";
 

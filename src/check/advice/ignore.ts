@@ -2,9 +2,10 @@
  * The advice to add `m.ignore`. Learning its test may repeat the search and save no state, so a trial on the first levels decides. It
  * cannot foresee a drop that only a later level shows to be wrong.
  */
-import { sourcePlace } from "../../load/source-map.ts";
-import { planFor } from "../../plan/plan.ts";
-import { listed } from "../../report/layout.ts";
+
+import { listed } from "../../base/text/layout.ts";
+import { planFor } from "../../search/plan/plan.ts";
+import { sourcePlace } from "../load/source-map.ts";
 import type { IgnoreTrial } from "../trials/questions/ignore.ts";
 import type { AdvisedCheck, Trials } from "../trials/trials.ts";
 import { answerOr } from "../trials/tried.ts";

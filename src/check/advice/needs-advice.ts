@@ -1,13 +1,13 @@
 /** Adds to a text report the parameters that keep a shortcut off, or a goal of a simulation out of reach. */
 
-import { withValues } from "../../options/changes.ts";
-import { commandFor } from "../../options/check-words.ts";
-import type { CheckedOptions } from "../../options/options.ts";
+import { cached } from "../../base/maps.ts";
+import { listed } from "../../base/text/layout.ts";
 import { judgementOf } from "../../report/conclusion.ts";
-import { listed } from "../../report/layout.ts";
 import { type Advice, isLeftOut, type Need, type RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
-import { cached } from "../../util/maps.ts";
+import { withValues } from "../options/changes.ts";
+import { commandFor } from "../options/check-words.ts";
+import type { CheckedOptions } from "../options/options.ts";
 import { type AdvisedCheck, Trials } from "../trials/trials.ts";
 import { answerOr } from "../trials/tried.ts";
 

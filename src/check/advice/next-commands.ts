@@ -1,16 +1,16 @@
 /** Builds the commands that may follow an exhaustive search that stopped at a limit. */
 import { existsSync } from "node:fs";
+import { shellCommand } from "../../base/os/shell.ts";
 import { stopTraits } from "../../engine/stop.ts";
-import { wordsFor } from "../../options/check-words.ts";
-import type { Mode, ModelKind } from "../../options/combinations/features.ts";
-import { accepts } from "../../options/combinations/refuse.ts";
-import { optionWords } from "../../options/option-words.ts";
-import type { CheckedOptions } from "../../options/options.ts";
-import { simulateCommand, strictnessWords } from "../../options/simulate-command.ts";
 import type { NextCommands, RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";
-import { shellCommand } from "../../system/shell.ts";
+import { wordsFor } from "../options/check-words.ts";
+import type { Mode, ModelKind } from "../options/combinations/features.ts";
+import { accepts } from "../options/combinations/refuse.ts";
+import { optionWords } from "../options/option-words.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import { simulateCommand, strictnessWords } from "../options/simulate-command.ts";
 
 const TIME_FACTOR = 10;
 const SECONDS_MIN = 600;

@@ -4,11 +4,11 @@
  * all. The second step gives the same simulation more time.
  */
 
-import { commandFor } from "../../options/check-words.ts";
-import type { GivenParameter } from "../../options/option-table.ts";
-import { listed } from "../../report/layout.ts";
+import { listed } from "../../base/text/layout.ts";
 import type { Advice, RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
+import { commandFor } from "../options/check-words.ts";
+import type { GivenParameter } from "../options/option-table.ts";
 import type { Widened, WideningRequest } from "../trials/questions/wider.ts";
 import type { AdvisedCheck, Trials } from "../trials/trials.ts";
 import { answerOr } from "../trials/tried.ts";

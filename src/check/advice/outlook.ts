@@ -1,6 +1,6 @@
 /** Says how far a search got before it stopped at a limit, and which command to run next. */
 
-import { grouped, plural } from "../../report/layout.ts";
+import { grouped, plural } from "../../base/text/layout.ts";
 import { statesLeft } from "../../report/progress/estimate.ts";
 import type { Advice, NextCommands } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";

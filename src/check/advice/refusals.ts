@@ -1,8 +1,8 @@
 /** Says which lines keep `m.ignore` from dropping a message. Its learner drops only messages that a handler consumes. */
 import { readFileSync } from "node:fs";
-import { listed } from "../../report/layout.ts";
+import { orElse } from "../../base/errors.ts";
+import { listed } from "../../base/text/layout.ts";
 import type { SourceLocation } from "../../spec/call-site.ts";
-import { orElse } from "../../system/errors.ts";
 import type { Handler } from "../trials/questions/ignore.ts";
 
 interface Line {

@@ -3,13 +3,13 @@
  * itself. If that command does not apply, a simulation advises the ordinary search with the lowest bounds.
  */
 
-import { commandFor } from "../../options/check-words.ts";
-import type { CheckedOptions } from "../../options/options.ts";
 import { conclusionOf } from "../../report/conclusion.ts";
 import type { Advice, RunInfo } from "../../report/run-info.ts";
 import type { Needed } from "../../search/methods/simulation-result.ts";
 import type { SearchResult } from "../../search/result.ts";
-import { exhaustiveOptions } from "../../simulate/spent/spent.ts";
+import { commandFor } from "../options/check-words.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import { exhaustiveOptions } from "../simulate/spent/spent.ts";
 import { type AdvisedCheck, Trials } from "../trials/trials.ts";
 import { diffCommand } from "./diff-command.ts";
 

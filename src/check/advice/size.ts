@@ -1,10 +1,10 @@
 /** Adds to the progress of a long search what makes its model large. */
 
-import type { Bundle } from "../../load/bundle.ts";
-import { sourcePlace } from "../../load/source-map.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { sizeInWords } from "../../report/text/size-text.ts";
 import type { SearchHooks } from "../../search/options.ts";
+import type { Bundle } from "../load/bundle.ts";
+import { sourcePlace } from "../load/source-map.ts";
 
 export function withSizeInProgress(hooks: SearchHooks, bundling: Promise<Bundle>): SearchHooks {
   let actions: RunInfo["declared"]["actions"] = [];

@@ -1,9 +1,10 @@
 /** The advice that concerns other sizes: to search them, or to keep the one that has failed. */
-import { commandFor, decisive } from "../../options/check-words.ts";
-import type { CheckedOptions } from "../../options/options.ts";
+
 import type { Advice, RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { ANY } from "../../spec/faults/amounts.ts";
+import { commandFor, decisive } from "../options/check-words.ts";
+import type { CheckedOptions } from "../options/options.ts";
 import { isShrinking } from "./outlook.ts";
 import { isTooLarge } from "./speed.ts";
 

@@ -1,10 +1,10 @@
 /** Explains why a search was slow or large, and what to change. */
 
+import { documentPath } from "../../base/os/documents.ts";
+import { listed } from "../../base/text/layout.ts";
 import { stopTraits } from "../../engine/stop.ts";
-import { listed } from "../../report/layout.ts";
 import type { Advice, Declared, Need, RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
-import { documentPath } from "../../system/documents.ts";
 
 /** A search of this many distinct states gets advice on `m.ignore`, even if it reached no limit. */
 const LARGE_STATES = 1_000_000;

@@ -1,11 +1,11 @@
 /** After a pass of a packaged protocol, finds the command for the strongest check of that protocol. */
 import { readFileSync } from "node:fs";
-import type { CheckedOptions } from "../../options/options.ts";
+import { orElse } from "../../base/errors.ts";
+import { inSpecs } from "../../base/os/packaged.ts";
+import { displayPath, isSamePath, realPath } from "../../base/os/paths.ts";
+import { shellCommand } from "../../base/os/shell.ts";
 import type { Advice, RunInfo } from "../../report/run-info.ts";
-import { orElse } from "../../system/errors.ts";
-import { inSpecs } from "../../system/packaged.ts";
-import { displayPath, isSamePath, realPath } from "../../system/paths.ts";
-import { shellCommand } from "../../system/shell.ts";
+import type { CheckedOptions } from "../options/options.ts";
 
 interface StrongestCheck {
   /** The specs of the protocol. All paths are relative to specs/. */

@@ -3,15 +3,15 @@
  * the reduction at its first obstacle, so it cannot know whether an action is one too. A trial of the command shows that.
  */
 
-import { leavingOut, wordsFor } from "../../options/check-words.ts";
-import type { Objection, Reason } from "../../plan/objection.ts";
-import { listed } from "../../report/layout.ts";
+import { shellCommand } from "../../base/os/shell.ts";
+import { listed } from "../../base/text/layout.ts";
+import type { Objection, Reason } from "../../engine/objections/objection.ts";
 import type { Advice, RunInfo } from "../../report/run-info.ts";
 import { resultOfAttempt } from "../../search/attempt/outcome.ts";
 import type { Obstacles, SearchResult } from "../../search/result.ts";
 import { searchInThreads } from "../../search/search.ts";
-import { shellCommand } from "../../system/shell.ts";
 import type { SearchOnce } from "../attempts/run-attempts.ts";
+import { leavingOut, wordsFor } from "../options/check-words.ts";
 import type { Trials } from "../trials/trials.ts";
 import { hasSearched } from "../trials/tried.ts";
 

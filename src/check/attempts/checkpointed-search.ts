@@ -1,12 +1,14 @@
 /** Prepares a search that writes checkpoints. */
 
-import type { Bundle } from "../../load/bundle.ts";
-import { variablesRead } from "../../load/content-hash.ts";
-import { keyedHashes } from "../../load/keyed-hashes.ts";
-import type { CheckedOptions } from "../../options/options.ts";
+import { oneLine } from "../../base/errors.ts";
 import { removeCheckpoint } from "../../search/checkpoint/checkpoint-file.ts";
 import type { SearchHooks, SearchOptions } from "../../search/options.ts";
 import type { SearchResult } from "../../search/result.ts";
+import type { Bundle } from "../load/bundle.ts";
+import { variablesRead } from "../load/content-hash.ts";
+import { keyedHashes } from "../load/keyed-hashes.ts";
+import type { Notebook } from "../notes/notebook.ts";
+import type { CheckedOptions } from "../options/options.ts";
 import {
   type CheckpointAbout,
   checkpointIn,
@@ -14,14 +16,12 @@ import {
   expectSameSearch,
   prepareCheckpoint,
   writtenIn,
-} from "../../stored/checkpoints/checkpoints.ts";
-import { searchedSpec } from "../../stored/checkpoints/same-spec.ts";
-import { ownDirectory } from "../../stored/checkpoints/versions.ts";
-import { presentSpec } from "../../stored/upgrade/evidence.ts";
-import { repeatFirstLevels } from "../../stored/upgrade/first-levels.ts";
-import { restartLines, upgrade } from "../../stored/upgrade/upgrade.ts";
-import { oneLine } from "../../system/errors.ts";
-import type { Notebook } from "../notes/notebook.ts";
+} from "../stored-searches/checkpoints/checkpoints.ts";
+import { searchedSpec } from "../stored-searches/checkpoints/same-spec.ts";
+import { ownDirectory } from "../stored-searches/checkpoints/versions.ts";
+import { presentSpec } from "../stored-searches/upgrade/evidence.ts";
+import { repeatFirstLevels } from "../stored-searches/upgrade/first-levels.ts";
+import { restartLines, upgrade } from "../stored-searches/upgrade/upgrade.ts";
 
 export interface CheckToSave {
   readonly path: string;

@@ -1,7 +1,8 @@
 /** Adds to the progress the attempts that a search has given up. Its counts would otherwise fall to 0 without a reason. */
-import type { Locator } from "../../load/source-map.ts";
+
 import type { SearchHooks } from "../../search/options.ts";
 import type { EarlierAttempt, Progress } from "../../search/result.ts";
+import type { Locator } from "../load/source-map.ts";
 
 /** `bundling` maps the locations in a reason to the source. */
 export function withEarlierAttempts<Hooks extends SearchHooks>(

@@ -3,11 +3,11 @@
  * the run never reports: after a second interrupt, or if its process is killed.
  */
 
-import { commandFor } from "../../options/check-words.ts";
-import type { CheckedOptions } from "../../options/options.ts";
 import type { SearchHooks } from "../../search/options.ts";
 import type { FoundFailure, Progress } from "../../search/result.ts";
-import type { Failing, SimulationHooks } from "../../simulate/state.ts";
+import { commandFor } from "../options/check-words.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import type { Failing, SimulationHooks } from "../simulate/state.ts";
 
 const REPEAT_MS = 250;
 

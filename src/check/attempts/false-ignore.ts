@@ -4,9 +4,9 @@
  * unless that search finds a violation. So a spec with a false test never passes.
  */
 
+import { plural } from "../../base/text/layout.ts";
 import { stopTraits } from "../../engine/stop.ts";
 import { amended } from "../../report/conclusion.ts";
-import { plural } from "../../report/layout.ts";
 import type { SearchFailure, SearchResult } from "../../search/result.ts";
 import type { IgnoreOff } from "../../spec/state/ignoring.ts";
 

@@ -1,6 +1,7 @@
 /** Withdraws what a search with "any" has found to hold only because a limit was Infinity (prepare/only-limits.ts). */
+
+import { listed } from "../../base/text/layout.ts";
 import { judged } from "../../report/conclusion.ts";
-import { listed } from "../../report/layout.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { PropertyResult, PropertyVerdict, SearchResult } from "../../search/result.ts";
 import { liftedTestIn, type Observation } from "../../spec/notes.ts";

@@ -1,15 +1,15 @@
 /**
  * Runs the attempts of one check. This file follows the objections that change the check's options: it selects `--reduce`,
- * switches shortcuts off, or starts a simulation again. run-attempts.ts follows all others. plan/next-plan.ts decides both.
+ * switches shortcuts off, or starts a simulation again. run-attempts.ts follows all others. search/plan/next-plan.ts decides both.
  */
 
-import type { Bundle } from "../../load/bundle.ts";
-import { UNLIMITED_ROUNDS, withReduce } from "../../options/implied-reduce.ts";
-import type { CheckedOptions } from "../../options/options.ts";
-import { type Attempted, followPlan } from "../../plan/follow-plan.ts";
-import { attemptsOf } from "../../plan/next-plan.ts";
-import type { Attempt, Plan } from "../../plan/plan.ts";
 import { effortOf, joinedEffort, NO_EFFORT, withEffort } from "../../search/attempt/effort.ts";
+import { type Attempted, followPlan } from "../../search/plan/follow-plan.ts";
+import { attemptsOf } from "../../search/plan/next-plan.ts";
+import type { Attempt, Plan } from "../../search/plan/plan.ts";
+import type { Bundle } from "../load/bundle.ts";
+import { UNLIMITED_ROUNDS, withReduce } from "../options/implied-reduce.ts";
+import type { CheckedOptions } from "../options/options.ts";
 import type { SpecToCheck } from "../prepare/unloaded-spec.ts";
 import { asInCheckpoint, switchOff } from "../shortcuts/switch-off.ts";
 import { ShortcutTester } from "../shortcuts/testing-search.ts";

@@ -1,7 +1,8 @@
 /** Combines the search for a counterexample with the attempt whose objection it has postponed. */
-import type { Attempted } from "../../plan/follow-plan.ts";
-import { leadsToRefusal } from "../../plan/next-plan.ts";
-import { NOTHING_FOUND, type Objection } from "../../plan/objection.ts";
+
+import { NOTHING_FOUND, type Objection } from "../../engine/objections/objection.ts";
+import type { Attempted } from "../../search/plan/follow-plan.ts";
+import { leadsToRefusal } from "../../search/plan/next-plan.ts";
 import type { SearchResult } from "../../search/result.ts";
 
 /** Only a trace, an interrupt or a failure of dscheck replaces a refusal. That search stores no sets, so the earlier counts stay. */

@@ -1,7 +1,6 @@
 /** Searches one model in worker threads, with one plan after another. */
-import { type Attempted, followPlan } from "../../plan/follow-plan.ts";
-import { attemptsOf } from "../../plan/next-plan.ts";
-import { isRefuting, type Plan } from "../../plan/plan.ts";
+
+import { writeInternalError } from "../../base/errors.ts";
 import { judged } from "../../report/conclusion.ts";
 import { effortOf, joinedEffort, NO_EFFORT, withEffort } from "../../search/attempt/effort.ts";
 import { objectionOfAttempt, resultOfAttempt, type SearchOutcome } from "../../search/attempt/outcome.ts";
@@ -12,10 +11,12 @@ import {
   type UnloadedSpec,
   withPlan,
 } from "../../search/options.ts";
+import { type Attempted, followPlan } from "../../search/plan/follow-plan.ts";
+import { attemptsOf } from "../../search/plan/next-plan.ts";
+import { isRefuting, type Plan } from "../../search/plan/plan.ts";
 import type { SearchResult, Unjudged } from "../../search/result.ts";
 import { searchInThreads } from "../../search/search.ts";
-import { resumedPlan, withNewCheckpoint } from "../../stored/checkpoints/resumed-plan.ts";
-import { writeInternalError } from "../../system/errors.ts";
+import { resumedPlan, withNewCheckpoint } from "../stored-searches/checkpoints/resumed-plan.ts";
 import { withRefusal } from "./false-ignore.ts";
 import { afterRefuting } from "./refuting.ts";
 

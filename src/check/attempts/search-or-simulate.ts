@@ -1,23 +1,23 @@
 /** Searches or simulates the model of a check, with the shortcuts that its options have on. */
 
 import { isDeepStrictEqual } from "node:util";
-import { neverLoaded, strayError } from "../../load/stray-error.ts";
-import { UNLIMITED_ROUNDS } from "../../options/implied-reduce.ts";
-import type { CheckedOptions } from "../../options/options.ts";
-import { isTla } from "../../options/tla-files.ts";
-import type { Objection } from "../../plan/objection.ts";
-import type { Plan } from "../../plan/plan.ts";
+import type { Objection } from "../../engine/objections/objection.ts";
 import { judged } from "../../report/conclusion.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { objectionOfError, resultOfAttempt } from "../../search/attempt/outcome.ts";
 import type { SearchHooks, SearchOptions } from "../../search/options.ts";
+import type { Plan } from "../../search/plan/plan.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { NeverLoaded, RefusedSpec, searchInThreads } from "../../search/search.ts";
-import type { Simulated } from "../../simulate/result.ts";
-import type { Search, SimulationHooks } from "../../simulate/state.ts";
-import { type ErrorData, thrownFrom } from "../../system/error-data.ts";
+import { type ErrorData, thrownFrom } from "../errors/error-data.ts";
+import { neverLoaded, strayError } from "../load/stray-error.ts";
 import { Notebook } from "../notes/notebook.ts";
+import { UNLIMITED_ROUNDS } from "../options/implied-reduce.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import { isTla } from "../options/tla-files.ts";
 import { type SpecToCheck, unloadedSpec } from "../prepare/unloaded-spec.ts";
+import type { Simulated } from "../simulate/result.ts";
+import type { Search, SimulationHooks } from "../simulate/state.ts";
 import type { FailureProgress } from "./failure-progress.ts";
 import { withRefusal } from "./false-ignore.ts";
 import { withObservedReaders, withoutLimitReaders } from "./limit-readers.ts";
@@ -85,7 +85,7 @@ export async function searchOrSimulate(
   // Each search of a simulation keeps the messages that this plan keeps. Its result says so, and the walks then keep them too.
   const keeping: Search = (given, ownHooks, search) =>
     loadAndAttempt(given, ownHooks, { ...search, plan: { ...search.plan, ignoreOff: plan.ignoreOff } });
-  const { simulate } = await import("../../simulate/simulate.ts");
+  const { simulate } = await import("../simulate/simulate.ts");
   const simulated = await progress.repeatedDuring(simulate(options, options.seed, watched, keeping));
   const { found } = simulated;
   const hasTime = found.seconds < (options.search.secondsMax ?? Infinity);

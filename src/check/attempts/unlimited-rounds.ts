@@ -1,13 +1,13 @@
 /** Words the refusal of a check for any number of rounds. */
 
-import { withValues } from "../../options/changes.ts";
-import { wordsFor } from "../../options/check-words.ts";
-import type { CheckedOptions } from "../../options/options.ts";
-import { simulateCommand } from "../../options/simulate-command.ts";
-import type { Attempted } from "../../plan/follow-plan.ts";
+import { shellCommand } from "../../base/os/shell.ts";
 import type { RunInfo } from "../../report/run-info.ts";
+import type { Attempted } from "../../search/plan/follow-plan.ts";
 import type { SearchResult } from "../../search/result.ts";
-import { shellCommand } from "../../system/shell.ts";
+import { withValues } from "../options/changes.ts";
+import { wordsFor } from "../options/check-words.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import { simulateCommand } from "../options/simulate-command.ts";
 
 /** The number of rounds in the command that replaces a refused check. Most bugs of Raft need no more. */
 const BOUNDED_ROUNDS = 3;

@@ -1,11 +1,11 @@
 /** The thread program that loads the correct version of a spec, and replays counterexamples on it. */
 
-import { type BundleFile, openBundle } from "../../load/bundle.ts";
-import { type LoadedFile, loadSpec, openSpec } from "../../load/load-spec.ts";
-import { checkOptions, type RawOptions } from "../../options/options.ts";
-import { givenParameters } from "../../options/options-for-spec.ts";
+import type { Comparison } from "../../engine/step/trace.ts";
 import type { RunInfo } from "../../report/run-info.ts";
-import type { Comparison } from "../../step/trace.ts";
+import { type BundleFile, openBundle } from "../load/bundle.ts";
+import { type LoadedFile, loadSpec, openSpec } from "../load/load-spec.ts";
+import { checkOptions, type RawOptions } from "../options/options.ts";
+import { givenParameters } from "../options/options-for-spec.ts";
 import { firstDifference, hasSameShortcuts } from "./first-difference.ts";
 import { repairsOf, type Values, versionName } from "./repair.ts";
 import { type Counterexample, sameFailureWith } from "./same-failure.ts";

@@ -4,14 +4,20 @@
  * error becomes a sentence of the explanation. A warning would not do, because warnings can fail a check.
  */
 
-import { SpecThread } from "../../load/spec-thread.ts";
-import { isTla } from "../../options/tla-files.ts";
+import { EXIT } from "../../base/errors.ts";
+import type {
+  Comparison,
+  EffectDifference,
+  StepChange,
+  TraceStep,
+  Violation,
+} from "../../engine/step/trace.ts";
 import { changesOf, isSetChange } from "../../report/changes.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
-import type { Comparison, EffectDifference, StepChange, TraceStep, Violation } from "../../step/trace.ts";
-import { errorData } from "../../system/error-data.ts";
-import { EXIT } from "../../system/errors.ts";
+import { errorData } from "../errors/error-data.ts";
+import { SpecThread } from "../load/spec-thread.ts";
+import { isTla } from "../options/tla-files.ts";
 import type { CorrectVersion } from "./compare-thread.ts";
 import { isOmittedWrite, overlap } from "./step-effects.ts";
 

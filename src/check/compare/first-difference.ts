@@ -9,22 +9,23 @@
  *
  * No step is named if the correct version takes the whole trace, has other initial states, throws, or reaches a bound.
  */
+
+import { firstByKey } from "../../base/maps.ts";
 import { messagesFor } from "../../engine/evaluation/instances.ts";
 import { droppedFrom, type IgnoringLink, ignoringLinks } from "../../engine/ignore/ignored.ts";
-import type { RunInfo } from "../../report/run-info.ts";
-import type { Model } from "../../spec/model/model.ts";
-import { shownAt } from "../../step/evaluate.ts";
-import { actionText, argumentsOf, messageToItf } from "../../step/step-text.ts";
-import { type Expansion, type Parts, readerOf, Stepper, type Successor } from "../../step/stepper.ts";
+import { shownAt } from "../../engine/step/evaluate.ts";
+import { actionText, argumentsOf, messageToItf } from "../../engine/step/step-text.ts";
+import { type Expansion, type Parts, readerOf, Stepper, type Successor } from "../../engine/step/stepper.ts";
 import type {
   EffectDifference,
   FirstDifference,
   ItfState,
   TraceMessage,
   TraceStep,
-} from "../../step/trace.ts";
-import { messagesOf } from "../../step/trace-step.ts";
-import { firstByKey } from "../../util/maps.ts";
+} from "../../engine/step/trace.ts";
+import { messagesOf } from "../../engine/step/trace-step.ts";
+import type { RunInfo } from "../../report/run-info.ts";
+import type { Model } from "../../spec/model/model.ts";
 import { inFlight, type Omission, omissionsIn, type Traffic, trafficDifferences } from "./message-effects.ts";
 import { instancesOf, obstacleOf, readsOf } from "./obstacle.ts";
 import { agree, agreeAsMessages, isOmittedWrite, overlap, valueDifferences } from "./step-effects.ts";

@@ -2,8 +2,9 @@
  * Compares what one step does to the networks in two versions of a spec. The contents of a network are not compared as
  * a whole, because `m.ignore` may drop other messages in each version.
  */
+
+import type { EffectDifference, Itf, ItfState, TraceMessage } from "../../engine/step/trace.ts";
 import { copiesIn, listItems, mapEntries, nodeName, recordFields } from "../../report/itf.ts";
-import type { EffectDifference, Itf, ItfState, TraceMessage } from "../../step/trace.ts";
 import { agreeAsMessages, messageDifferences, unmatched } from "./step-effects.ts";
 
 /** The messages of one step in one version. */

@@ -1,11 +1,11 @@
-/** Explains why a correct version cannot take a step, by undoing earlier writes as step/causes.ts does. */
+/** Explains why a correct version cannot take a step, by undoing earlier writes as engine/step/causes.ts does. */
 import { evaluateAction, supposing } from "../../engine/evaluation/evaluate-spec.ts";
 import { type Instance, messagesFor } from "../../engine/evaluation/instances.ts";
 import { partsOf, type Read, Recorder, SHAPE } from "../../engine/evaluation/observe.ts";
-import { withItem } from "../../step/causes.ts";
-import { shownAt, writerOf } from "../../step/evaluate.ts";
-import { type Parts, readerOf, type Stepper } from "../../step/stepper.ts";
-import type { Obstacle, TraceStep } from "../../step/trace.ts";
+import { withItem } from "../../engine/step/causes.ts";
+import { shownAt, writerOf } from "../../engine/step/evaluate.ts";
+import { type Parts, readerOf, type Stepper } from "../../engine/step/stepper.ts";
+import type { Obstacle, TraceStep } from "../../engine/step/trace.ts";
 
 /**
  * Returns a value at the end of `path` whose previous value would enable the step; null if there is none. The previous value

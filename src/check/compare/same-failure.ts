@@ -3,15 +3,16 @@
  * step, or none, may stand for an action that this version lacks. Each path is a real one, so a failure is certain. But the
  * test is no search, and it follows no loop: it can miss a failure.
  */
-import { declaredWith } from "../../bounds/declare.ts";
+
+import { firstByKey } from "../../base/maps.ts";
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
-import type { LoadedFile } from "../../load/load-spec.ts";
+import type { Path } from "../../engine/step/evaluate.ts";
+import { findingsAt } from "../../engine/step/scenario.ts";
+import { Stepper } from "../../engine/step/stepper.ts";
+import type { TraceStep, Violation } from "../../engine/step/trace.ts";
+import { declaredWith } from "../../search/bounds/declare.ts";
 import type { Model } from "../../spec/model/model.ts";
-import type { Path } from "../../step/evaluate.ts";
-import { findingsAt } from "../../step/scenario.ts";
-import { Stepper } from "../../step/stepper.ts";
-import type { TraceStep, Violation } from "../../step/trace.ts";
-import { firstByKey } from "../../util/maps.ts";
+import type { LoadedFile } from "../load/load-spec.ts";
 import { expansionsOf } from "./first-difference.ts";
 import type { Values } from "./repair.ts";
 

@@ -2,6 +2,8 @@
  * Compares the effects of one step in two versions of a spec. One version may add variables and record fields, as a
  * variant of Raft does. These are not compared: they matter only once they affect a value that both versions have.
  */
+
+import type { EffectDifference, Itf, TraceMessage } from "../../engine/step/trace.ts";
 import {
   fieldText,
   listItems,
@@ -11,7 +13,6 @@ import {
   same,
   setMembers,
 } from "../../report/itf.ts";
-import type { EffectDifference, Itf, TraceMessage } from "../../step/trace.ts";
 
 type ValueDifference = Extract<EffectDifference, { path: string }>;
 

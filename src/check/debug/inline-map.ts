@@ -5,10 +5,10 @@
 import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { decode, encode } from "@jridgewell/sourcemap-codec";
-import { writeScratch } from "../../files/scratch.ts";
+import { orElse } from "../../base/errors.ts";
+import { writeScratch } from "../../base/files/scratch.ts";
 import type { Shifts } from "../../sanitizer/lint/edits.ts";
 import { readPrinted } from "../../sanitizer/printed.ts";
-import { orElse } from "../../system/errors.ts";
 
 const DIRECTIVE = "//# sourceMappingURL=";
 

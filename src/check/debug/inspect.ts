@@ -4,13 +4,13 @@
  */
 import inspector from "node:inspector";
 import { runInThisContext } from "node:vm";
+import { EXIT, UserError } from "../../base/errors.ts";
+import { specScope } from "../../base/spec-scope.ts";
+import { logLine } from "../../base/text/printable.ts";
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
 import { withSingleAttempts } from "../../engine/identity/comparisons.ts";
-import { logLine } from "../../report/printable.ts";
+import type { Stepper } from "../../engine/step/stepper.ts";
 import { show } from "../../spec/values/show.ts";
-import type { Stepper } from "../../step/stepper.ts";
-import { EXIT, UserError } from "../../system/errors.ts";
-import { specScope } from "../../util/spec-scope.ts";
 import { describeValues } from "./readable-values.ts";
 import type { RealCall } from "./real-calls.ts";
 

@@ -4,12 +4,12 @@
  */
 import { ask, evaluateAction, repeatAction } from "../../engine/evaluation/evaluate-spec.ts";
 import { messagesFor, productOf } from "../../engine/evaluation/instances.ts";
+import { questionsOf } from "../../engine/step/evaluate.ts";
+import type { OnState } from "../../engine/step/scenario.ts";
+import { boundText } from "../../engine/step/step-text.ts";
+import { type Parts, readerOf, type Stepper, type Successor } from "../../engine/step/stepper.ts";
+import { isOfAction, isOfProperty, type Violation } from "../../engine/step/trace.ts";
 import { withStep } from "../../spec/model/sees.ts";
-import { questionsOf } from "../../step/evaluate.ts";
-import type { OnState } from "../../step/scenario.ts";
-import { boundText } from "../../step/step-text.ts";
-import { type Parts, readerOf, type Stepper, type Successor } from "../../step/stepper.ts";
-import { isOfAction, isOfProperty, type Violation } from "../../step/trace.ts";
 
 export interface RealCall {
   /** Such as `step 3: Timeout(n1)`. */

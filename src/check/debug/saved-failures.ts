@@ -6,13 +6,13 @@
 import { existsSync, statSync } from "node:fs";
 import { homedir } from "node:os";
 import { basename, dirname, join } from "node:path";
-import { Store } from "../../files/store.ts";
-import { hashOf } from "../../load/content-hash.ts";
-import { isTla } from "../../options/tla-files.ts";
+import { orElse, wrongOption } from "../../base/errors.ts";
+import { Store } from "../../base/files/store.ts";
+import { realPath } from "../../base/os/paths.ts";
+import { shellCommand } from "../../base/os/shell.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
-import { orElse, wrongOption } from "../../system/errors.ts";
-import { realPath } from "../../system/paths.ts";
-import { shellCommand } from "../../system/shell.ts";
+import { hashOf } from "../load/content-hash.ts";
+import { isTla } from "../options/tla-files.ts";
 
 const FILES_MAX = 200;
 const ID_DIGITS = 6;

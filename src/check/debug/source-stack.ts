@@ -1,10 +1,10 @@
 /** Maps the stack of a throw from the bundle to the spec's source files. */
 import { readFileSync } from "node:fs";
-import type { Bundle } from "../../load/bundle.ts";
-import type { StackFrame } from "../../step/trace.ts";
-import { orElse } from "../../system/errors.ts";
-import { displayPath } from "../../system/paths.ts";
-import { cached } from "../../util/maps.ts";
+import { orElse } from "../../base/errors.ts";
+import { cached } from "../../base/maps.ts";
+import { displayPath } from "../../base/os/paths.ts";
+import type { StackFrame } from "../../engine/step/trace.ts";
+import type { Bundle } from "../load/bundle.ts";
 
 /** Adds the text of each line. Drops the frames that have no source, such as those of generated code. */
 export function stackInSource(stack: readonly StackFrame[], bundle: Bundle): StackFrame[] {

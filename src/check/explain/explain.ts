@@ -1,28 +1,28 @@
 /** Prepares the last search of a check for its readers, with commands, source lines and causes. No verdict changes. */
 
-import { type Bundle, bundleData } from "../../load/bundle.ts";
-import { fileWarnings } from "../../load/data-files.ts";
-import { declaredInSource } from "../../load/source-map.ts";
-import { commandFor, decisive } from "../../options/check-words.ts";
-import type { CheckedOptions } from "../../options/options.ts";
-import { withSelection } from "../../options/options.ts";
-import { keysText } from "../../options/repeat-keys.ts";
-import { implyingOneModel, isOneModelByDefault } from "../../options/several-sizes.ts";
-import { isTla } from "../../options/tla-files.ts";
+import { packageVersion } from "../../base/os/version.ts";
 import { unknownRun } from "../../report/formats/failed-run.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchHooks } from "../../search/options.ts";
 import type { SearchResult } from "../../search/result.ts";
-import type { TracedFailure } from "../../simulate/cause-book.ts";
-import type { Tolerated } from "../../simulate/findings.ts";
-import { withExhaustiveSearch } from "../../simulate/spent/spent.ts";
 import { isNameList, type PropertySelection } from "../../spec/selection.ts";
-import { withModelOf } from "../../stored/upgrade/former-model.ts";
-import { packageVersion } from "../../system/version.ts";
 import type { FailureProgress } from "../attempts/failure-progress.ts";
 import type { LastSearch } from "../attempts/reach-verdict.ts";
 import { mayHaveRepair } from "../compare/repair.ts";
+import { type Bundle, bundleData } from "../load/bundle.ts";
+import { fileWarnings } from "../load/data-files.ts";
+import { declaredInSource } from "../load/source-map.ts";
+import { commandFor, decisive } from "../options/check-words.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import { withSelection } from "../options/options.ts";
+import { keysText } from "../options/repeat-keys.ts";
+import { implyingOneModel, isOneModelByDefault } from "../options/several-sizes.ts";
+import { isTla } from "../options/tla-files.ts";
+import type { TracedFailure } from "../simulate/cause-book.ts";
+import type { Tolerated } from "../simulate/findings.ts";
+import { withExhaustiveSearch } from "../simulate/spent/spent.ts";
+import { withModelOf } from "../stored-searches/upgrade/former-model.ts";
 import { withRewrittenLine, withSourcePlaces } from "./source-places.ts";
 
 export function describeRun(file: string, last: LastSearch, bundled: Bundle): RunInfo {

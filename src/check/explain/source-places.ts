@@ -1,9 +1,9 @@
-import type { Bundle } from "../../load/bundle.ts";
-import { sourcePlace, stepsInSource, subformulaInSource } from "../../load/source-map.ts";
+import { isOfAction, type Violation } from "../../engine/step/trace.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchFailure, SearchResult } from "../../search/result.ts";
-import { isOfAction, type Violation } from "../../step/trace.ts";
 import { stackInSource } from "../debug/source-stack.ts";
+import type { Bundle } from "../load/bundle.ts";
+import { sourcePlace, stepsInSource, subformulaInSource } from "../load/source-map.ts";
 
 /** The workers report locations in the bundle. This converts them to locations in the spec's source files. */
 export function withSourcePlaces(result: SearchResult, run: RunInfo, bundled: Bundle): SearchResult {
@@ -63,7 +63,7 @@ function reduceInSource(reduce: Reduce, bundled: Bundle): Reduce {
 export async function withRewrittenLine(result: SearchResult): Promise<SearchResult> {
   const { failure } = result;
   if (failure?.location == null || failure.isPlainValue !== true) return result;
-  const { rewrittenLine } = await import("../../load/rewritten-line.ts");
+  const { rewrittenLine } = await import("../load/rewritten-line.ts");
   return { ...result, failure: { ...failure, message: failure.message + rewrittenLine(failure.location) } };
 }
 

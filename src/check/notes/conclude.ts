@@ -4,13 +4,12 @@
  * checkpoints do not depend on `--strict`, `--allow-note` or `--types`.
  */
 
-import type { GivenNotePolicy } from "../../options/options.ts";
-import { isTla } from "../../options/tla-files.ts";
+import { EXIT } from "../../base/errors.ts";
+import { listed } from "../../base/text/layout.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import { doubtsOf, warningsOf } from "../../report/doubts.ts";
 import { type Ending, type ReportedError, withEnding } from "../../report/formats/json.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
-import { listed } from "../../report/layout.ts";
 import {
   acceptingInWords,
   distinctNotes,
@@ -23,8 +22,9 @@ import {
 import type { RunInfo } from "../../report/run-info.ts";
 import type { TypeCheck } from "../../report/type-check.ts";
 import type { SearchResult } from "../../search/result.ts";
-import { EXIT } from "../../system/errors.ts";
-import { errorOf, expectationOf, expectedExitCode, isMet } from "../../system/exit-code.ts";
+import { errorOf, expectationOf, expectedExitCode, isMet } from "../errors/exit-code.ts";
+import type { GivenNotePolicy } from "../options/options.ts";
+import { isTla } from "../options/tla-files.ts";
 
 /** Returns the policy for a spec. By default a TLA+ spec keeps TLC's exit codes, so its doubts are only warnings. */
 export function policyFor(file: string, given: GivenNotePolicy | undefined): NotePolicy {

@@ -1,9 +1,9 @@
 /** The notes that follow from a model's declarations, such as those of `m.note`. */
 
-import type { Locator } from "../../load/source-map.ts";
+import { isPackaged } from "../../base/os/packaged.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { type Note, note } from "../../spec/notes.ts";
-import { isPackaged } from "../../system/packaged.ts";
+import type { Locator } from "../load/source-map.ts";
 
 /** Makes the notes in this thread, for a command that has no search. */
 export function noteDeclarations({ notes }: Model, bundle: Locator): void {

@@ -1,7 +1,8 @@
 /** Receives the notes of the commands that take a spec's steps without a search, such as `replay`. */
-import type { GivenNotePolicy } from "../../options/options.ts";
+
+import { oneLine } from "../../base/errors.ts";
 import { ACCEPTED, type Note, noteFields, noteText } from "../../report/notes.ts";
-import { oneLine } from "../../system/errors.ts";
+import type { GivenNotePolicy } from "../options/options.ts";
 
 /**
  * Collects notes for a command's report. It also prints them on standard error as they arise, because the command may

@@ -3,12 +3,12 @@
  * from them. It runs on the main thread. A checkpoint stores the observations, so a resumed search has the same notes.
  */
 import { dirname, relative, resolve } from "node:path";
-import { type Locator, sourcePlace } from "../../load/source-map.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
 import type { SourceLocation } from "../../spec/call-site.ts";
 import type { Note, Observation } from "../../spec/notes.ts";
+import { type Locator, sourcePlace } from "../load/source-map.ts";
 import { withoutPackagedPlace } from "./declared-notes.ts";
 
 /** These notes say that something never happens. With `--vary`, a search of a smaller model may have made them. */

@@ -1,6 +1,6 @@
 /** Tests with a walk that each parameter which is "any" without `allowsAny` is one that limits the rounds. */
 
-import type { LoadedFile } from "../../load/load-spec.ts";
+import { wrongOption } from "../../base/errors.ts";
 import { fieldOf } from "../../reduce/rounds/fields.ts";
 import { guessClock } from "../../reduce/rounds/infer/clock-guess.ts";
 import { usesOfCells } from "../../reduce/rounds/infer/obstacles.ts";
@@ -10,7 +10,7 @@ import { needsNumber } from "../../spec/faults/amounts.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import { mentionsRounds, undeclaredAny } from "../../spec/unlimited/parameters.ts";
-import { wrongOption } from "../../system/errors.ts";
+import type { LoadedFile } from "../load/load-spec.ts";
 
 const BECAUSE =
   "only a limit on rounds, such as terms or ballots, may be lifted, and a random walk did not show that this parameter is one (allowsAny: true declares it)";

@@ -3,13 +3,9 @@
  * map, and loading it would delay the worker that starts the search.
  */
 
-import type { LoadedFile } from "../../load/load-spec.ts";
-import { sourcePlace } from "../../load/source-map.ts";
-import { commandFor } from "../../options/check-words.ts";
-import type { CheckedOptions } from "../../options/options.ts";
-import { storedFiles } from "../../options/tla-files.ts";
+import { packageVersion } from "../../base/os/version.ts";
+import { capital } from "../../base/text/layout.ts";
 import { suitsReduce } from "../../reduce/reduce-off.ts";
-import { capital } from "../../report/layout.ts";
 import { type Declared, dependencyText, type RunInfo } from "../../report/run-info.ts";
 import { assumedOfQuorums, notesOfQuorums } from "../../spec/byzantine.ts";
 import { ANY, asAmount } from "../../spec/faults/amounts.ts";
@@ -24,7 +20,11 @@ import { callsAssert } from "../../spec/source-facts.ts";
 import { plainIntegers } from "../../spec/unlimited/parameters.ts";
 import { membersOf, nameOfId } from "../../spec/values/ids.ts";
 import { compareReleases } from "../../spec/variants/former-models.ts";
-import { packageVersion } from "../../system/version.ts";
+import type { LoadedFile } from "../load/load-spec.ts";
+import { sourcePlace } from "../load/source-map.ts";
+import { commandFor } from "../options/check-words.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import { storedFiles } from "../options/tla-files.ts";
 import { coversLoss } from "./covers-loss.ts";
 
 export function runInfo(

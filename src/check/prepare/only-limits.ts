@@ -1,7 +1,7 @@
 /** Finds the properties that a check with "any" does not cover, because that parameter is more than a limit. */
 
-import type { BundleFile } from "../../load/bundle.ts";
-import { codeOf } from "../../load/spec-code.ts";
+import { wrongOption } from "../../base/errors.ts";
+import { groups } from "../../base/maps.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { type OtherUse, otherUsesOf } from "../../sanitizer/limits/only-limit.ts";
 import { afterEdits } from "../../sanitizer/lint/edits.ts";
@@ -11,8 +11,8 @@ import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { Note } from "../../spec/notes.ts";
 import type { IntegerParameter } from "../../spec/parameters.ts";
 import { mentionsRounds } from "../../spec/unlimited/parameters.ts";
-import { wrongOption } from "../../system/errors.ts";
-import { groups } from "../../util/maps.ts";
+import type { BundleFile } from "../load/bundle.ts";
+import { codeOf } from "../load/spec-code.ts";
 
 export interface ParameterUse extends OtherUse {
   readonly parameter: string;

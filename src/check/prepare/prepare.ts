@@ -1,23 +1,23 @@
 /** Runs in the first worker of a check: loads the spec, and validates the options against it. */
 
-import type { SizedModel } from "../../bounds/declare.ts";
-import { type BundleFile, openBundle } from "../../load/bundle.ts";
-import { allowWrites } from "../../load/data-files.ts";
-import { type LoadedFile, openSpec } from "../../load/load-spec.ts";
-import { declaredChecksOf, expectFaultsNotTolerated } from "../../options/declared-checks.ts";
-import { UNLIMITED_ROUNDS } from "../../options/implied-reduce.ts";
-import type { CheckedOptions } from "../../options/options.ts";
-import { checkAgainstModel, givenParameters, needsReduce } from "../../options/options-for-spec.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { watchEnvironment } from "../../sanitizer/patches/environment-reads.ts";
+import type { SizedModel } from "../../search/bounds/declare.ts";
 import type { Prepared } from "../../search/worker-messages.ts";
-import { checkVary } from "../../simulate/vary.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { selectedAmong } from "../../spec/selection.ts";
 import { undeclaredAny, unlimitedIntegers } from "../../spec/unlimited/parameters.ts";
 import { asInRelease } from "../../spec/variants/former-models.ts";
-import { errorData } from "../../system/error-data.ts";
+import { errorData } from "../errors/error-data.ts";
+import { type BundleFile, openBundle } from "../load/bundle.ts";
+import { allowWrites } from "../load/data-files.ts";
+import { type LoadedFile, openSpec } from "../load/load-spec.ts";
+import { declaredChecksOf, expectFaultsNotTolerated } from "../options/declared-checks.ts";
+import { UNLIMITED_ROUNDS } from "../options/implied-reduce.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import { checkAgainstModel, givenParameters, needsReduce } from "../options/options-for-spec.ts";
+import { checkVary } from "../simulate/vary.ts";
 import { runInfo } from "./model-info.ts";
 
 export interface CheckRequest {

@@ -1,8 +1,8 @@
 /** The spec of a check, before a worker has loaded it. */
 
-import { type Bundle, bundleData } from "../../load/bundle.ts";
-import type { CheckedOptions } from "../../options/options.ts";
 import type { UnloadedSpec } from "../../search/options.ts";
+import { type Bundle, bundleData } from "../load/bundle.ts";
+import type { CheckedOptions } from "../options/options.ts";
 import type { CheckRequest } from "./prepare.ts";
 
 export interface SpecToCheck {

@@ -1,10 +1,10 @@
 /** Chooses between a spec's current and former models (`m.isModelOf`) for recorded steps. */
 
-import type { LoadedFile } from "../../load/load-spec.ts";
+import { type Claim, judge, type Scenario } from "../../engine/step/scenario.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import { asInRelease, MODEL_OF } from "../../spec/variants/former-models.ts";
-import { type Claim, judge, type Scenario } from "../../step/scenario.ts";
+import type { LoadedFile } from "../load/load-spec.ts";
 import { attempt, modelForScenario, muted, shortcutsForScenario } from "./scenario-model.ts";
 
 type Values = Readonly<Record<string, ParameterValue>>;

@@ -3,8 +3,8 @@
  * the steps to `replay()`. These may fit several models of a spec, so only the test's header shows which one it is for.
  */
 import { readFileSync } from "node:fs";
+import { orElse } from "../../base/errors.ts";
 import { callSite } from "../../spec/call-site.ts";
-import { orElse } from "../../system/errors.ts";
 
 const HEADER = /^\s*\/\/ Written by dscheck (\d+\.\d+\.\d+):/;
 

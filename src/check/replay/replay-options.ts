@@ -1,8 +1,8 @@
 /** The options of `replay()`, and its result. */
 
-import type { CheckOptions } from "../../options/check-options.ts";
+import type { Itf, ItfState } from "../../engine/step/trace.ts";
 import type { ReplayReport } from "../../report/formats/replay-json.ts";
-import type { Itf, ItfState } from "../../step/trace.ts";
+import type { CheckOptions } from "../options/check-options.ts";
 
 /** A step with details that select it when several enabled steps have the same name. */
 export interface ReplayStep {

@@ -1,13 +1,13 @@
 /** Implements `replay()`: validates the options, then replays the steps in a separate thread. */
 
-import { SpecThread } from "../../load/spec-thread.ts";
-import { inheritedIn, refuseContainer, withInherited } from "../../options/inherited.ts";
-import { checkOptions } from "../../options/options.ts";
-import { FILE_FIELDS } from "../../options/tla-files.ts";
+import { wrongOption } from "../../base/errors.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
-import { wrongOption } from "../../system/errors.ts";
+import { SpecThread } from "../load/spec-thread.ts";
 import { policyFor, withNotes } from "../notes/conclude.ts";
 import { NoteLog } from "../notes/note-log.ts";
+import { inheritedIn, refuseContainer, withInherited } from "../options/inherited.ts";
+import { checkOptions } from "../options/options.ts";
+import { FILE_FIELDS } from "../options/tla-files.ts";
 import { releaseOfCaller } from "./generated-test.ts";
 import type { Replay, ReplayOptions } from "./replay-options.ts";
 import { scenarioIn } from "./scenario-fields.ts";

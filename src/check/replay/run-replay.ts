@@ -1,14 +1,22 @@
 /** Runs one replay, from steps to report, for `dscheck replay` and `replay()`. */
 
-import { placeInSpec } from "../../load/bundle.ts";
-import { type LoadedFile, loadSpec } from "../../load/load-spec.ts";
-import { declaredInSource, sourcePlace, stepsInSource, subformulaInSource } from "../../load/source-map.ts";
-import { specPath } from "../../load/spec-path.ts";
-import type { InheritedName } from "../../options/inherited.ts";
-import { optionWords, parameterWords } from "../../options/option-words.ts";
-import { type Caller, type CheckedOptions, checkOptions, type RawOptions } from "../../options/options.ts";
-import { givenParameters } from "../../options/options-for-spec.ts";
-import { restoredFiles, type TlaFiles } from "../../options/tla-files.ts";
+import { EXIT, UserError, wrongOption } from "../../base/errors.ts";
+import { isPackaged } from "../../base/os/packaged.ts";
+import { shellCommand } from "../../base/os/shell.ts";
+import {
+  CLAIMS,
+  type Claim,
+  claimedFinding,
+  judge,
+  type OnState,
+  runScenario,
+  type Scenario,
+  ScenarioError,
+  type ScenarioRun,
+} from "../../engine/step/scenario.ts";
+import { Stepper } from "../../engine/step/stepper.ts";
+import type { Violation } from "../../engine/step/trace.ts";
+import { withRelevance } from "../../engine/step/trace-step.ts";
 import { scenarioOf } from "../../report/claim.ts";
 import { amended } from "../../report/conclusion.ts";
 import { emptyResult } from "../../report/formats/failed-run.ts";
@@ -23,28 +31,20 @@ import { didYouMean } from "../../spec/did-you-mean.ts";
 import { EvaluationError, ParameterError, RuleError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { type ParameterValue, readParameter } from "../../spec/parameters.ts";
-import {
-  CLAIMS,
-  type Claim,
-  claimedFinding,
-  judge,
-  type OnState,
-  runScenario,
-  type Scenario,
-  ScenarioError,
-  type ScenarioRun,
-} from "../../step/scenario.ts";
-import { Stepper } from "../../step/stepper.ts";
-import type { Violation } from "../../step/trace.ts";
-import { withRelevance } from "../../step/trace-step.ts";
-import { EXIT, UserError, wrongOption } from "../../system/errors.ts";
-import { exitCodeOfError } from "../../system/exit-code.ts";
-import { isPackaged } from "../../system/packaged.ts";
-import { shellCommand } from "../../system/shell.ts";
 import { inlineSourceMap } from "../debug/inline-map.ts";
 import { RealCalls } from "../debug/real-calls.ts";
 import { stackInSource } from "../debug/source-stack.ts";
+import { exitCodeOfError } from "../errors/exit-code.ts";
+import { placeInSpec } from "../load/bundle.ts";
+import { type LoadedFile, loadSpec } from "../load/load-spec.ts";
+import { declaredInSource, sourcePlace, stepsInSource, subformulaInSource } from "../load/source-map.ts";
+import { specPath } from "../load/spec-path.ts";
 import { noteDeclarations } from "../notes/declared-notes.ts";
+import type { InheritedName } from "../options/inherited.ts";
+import { optionWords, parameterWords } from "../options/option-words.ts";
+import { type Caller, type CheckedOptions, checkOptions, type RawOptions } from "../options/options.ts";
+import { givenParameters } from "../options/options-for-spec.ts";
+import { restoredFiles, type TlaFiles } from "../options/tla-files.ts";
 import { declaredBy, runInfo } from "../prepare/model-info.ts";
 import { hasAction, parametersForSteps } from "./former-model.ts";
 import { scenarioError } from "./scenario-errors.ts";

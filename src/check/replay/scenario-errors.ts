@@ -1,15 +1,15 @@
 /** One-line errors for a scenario that cannot be replayed: the step, and the alternatives to choose from. */
 
+import { EXIT, UserError } from "../../base/errors.ts";
+import { listed } from "../../base/text/layout.ts";
+import { isFields } from "../../engine/step/pattern.ts";
+import type { Alternative, Reason, Scenario, ScenarioError } from "../../engine/step/scenario.ts";
+import type { Itf, ItfState, ValueDifference } from "../../engine/step/trace.ts";
 import { changesOf } from "../../report/changes.ts";
 import { format } from "../../report/itf.ts";
-import { listed } from "../../report/layout.ts";
 import { differenceText } from "../../report/text/replay-lines.ts";
 import { changeText } from "../../report/text/trace-text.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
-import { isFields } from "../../step/pattern.ts";
-import type { Alternative, Reason, Scenario, ScenarioError } from "../../step/scenario.ts";
-import type { Itf, ItfState, ValueDifference } from "../../step/trace.ts";
-import { EXIT, UserError } from "../../system/errors.ts";
 
 /** A message lists at most this many alternatives, and only counts the rest. */
 const LISTED_MAX = 12;

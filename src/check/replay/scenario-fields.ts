@@ -1,9 +1,10 @@
 /** Validates the initial state, the steps and the claim of a scenario, for both scenario files and `replay()`. */
+
+import { isFields } from "../../engine/step/pattern.ts";
+import type { ScenarioStep } from "../../engine/step/scenario.ts";
+import type { Itf } from "../../engine/step/trace.ts";
 import { didYouMean, nearestName } from "../../spec/did-you-mean.ts";
 import { show } from "../../spec/values/show.ts";
-import { isFields } from "../../step/pattern.ts";
-import type { ScenarioStep } from "../../step/scenario.ts";
-import type { Itf } from "../../step/trace.ts";
 import { CLAIM_FORMS, type FileRequest, parseClaim } from "./run-replay.ts";
 
 type Fields = Readonly<Record<string, unknown>>;

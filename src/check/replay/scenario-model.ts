@@ -4,8 +4,6 @@
  */
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
 import { reducedNetworks } from "../../engine/ignore/ignore-off.ts";
-import { mute } from "../../sanitizer/patches/spec-console.ts";
-import type { Model } from "../../spec/model/model.ts";
 import {
   type Claim,
   judge,
@@ -13,8 +11,10 @@ import {
   type Scenario,
   ScenarioError,
   type ScenarioRun,
-} from "../../step/scenario.ts";
-import { Stepper } from "../../step/stepper.ts";
+} from "../../engine/step/scenario.ts";
+import { Stepper } from "../../engine/step/stepper.ts";
+import { mute } from "../../sanitizer/patches/spec-console.ts";
+import type { Model } from "../../spec/model/model.ts";
 
 export interface Attempt {
   readonly model: Model;

@@ -1,14 +1,11 @@
 /** Makes the list of advice for one check. Advice never changes the conclusion. */
 
-import type { Bundle } from "../../load/bundle.ts";
-import type { CheckedOptions } from "../../options/options.ts";
+import { TIMER_MS_MAX } from "../../base/os/timers.ts";
 import { conclusionOf, judgementOf } from "../../report/conclusion.ts";
 import type { Advice, NextCommands, RunInfo } from "../../report/run-info.ts";
 import { oneOfEachGroup } from "../../report/shortcuts.ts";
 import type { SearchHooks } from "../../search/options.ts";
 import type { SearchResult } from "../../search/result.ts";
-import { isMet } from "../../system/exit-code.ts";
-import { TIMER_MS_MAX } from "../../system/timers.ts";
 import { withAdvice, withPlacesInProgress } from "../advice/advising.ts";
 import { diagramAdvice } from "../advice/after-failure.ts";
 import { beyondOf } from "../advice/beyond.ts";
@@ -24,6 +21,9 @@ import { regressionAdvice, severalSizesAdvice } from "../advice/sizes-advice.ts"
 import { namesShortcuts, shortcutAdvice, sizeAdvice, speedAdvice } from "../advice/speed.ts";
 import { strongestCheck } from "../advice/strongest.ts";
 import { obstacleAdvice, withoutObstacles } from "../advice/without-obstacles.ts";
+import { isMet } from "../errors/exit-code.ts";
+import type { Bundle } from "../load/bundle.ts";
+import type { CheckedOptions } from "../options/options.ts";
 import { type AdvisedCheck, Trials } from "../trials/trials.ts";
 
 /** A question to the spec takes about this long. */

@@ -1,13 +1,13 @@
 /** Measures which branches of a TypeScript spec a check runs. */
 
-import type { Bundle } from "../../load/bundle.ts";
-import { sourcePlace } from "../../load/source-map.ts";
+import type { Place } from "../../engine/step/trace.ts";
 import type { SpecBranch } from "../../report/formats/report-input.ts";
 import { type BranchProbe, type Extent, probing } from "../../sanitizer/lint/branch-probes.ts";
 import { afterEdits } from "../../sanitizer/lint/edits.ts";
 import { readPrinted } from "../../sanitizer/printed.ts";
 import { loggedBranches } from "../../sanitizer/runtime/branch-log.ts";
-import type { Place } from "../../step/trace.ts";
+import type { Bundle } from "../load/bundle.ts";
+import { sourcePlace } from "../load/source-map.ts";
 
 export class BranchRecorder {
   readonly #probes: BranchProbe[] = [];

@@ -3,14 +3,14 @@
  * `check()` uses a child process only if that enables huge pages. Otherwise it searches in this process.
  */
 
-import { specPath } from "../../load/spec-path.ts";
-import type { CheckOptions } from "../../options/check-options.ts";
-import { type Caller, type CheckedOptions, checkOptions, type RawOptions } from "../../options/options.ts";
+import { orElse } from "../../base/errors.ts";
+import { withHugePages } from "../../base/os/huge-pages.ts";
 import type { CheckpointOptions } from "../../search/checkpoint/options.ts";
 import { hasRoomForReuse } from "../../search/threads/pool.ts";
-import { orElse } from "../../system/errors.ts";
-import { withHugePages } from "../../system/huge-pages.ts";
+import { specPath } from "../load/spec-path.ts";
 import { concluded, policyFor } from "../notes/conclude.ts";
+import type { CheckOptions } from "../options/check-options.ts";
+import { type Caller, type CheckedOptions, checkOptions, type RawOptions } from "../options/options.ts";
 import { RunningTypeCheck } from "../types/beside-search.ts";
 import { typeRequest } from "../types/type-request.ts";
 import type { CheckHooks, FinishedRun } from "./in-this-process.ts";
@@ -85,11 +85,13 @@ async function checkSomewhere(
 
 /** Locks the checkpoint directory. The parent process holds the lock, as it outlives the child that searches. */
 async function holdCheckpoint({ directory, resume }: CheckpointOptions): Promise<() => void> {
-  const checkpoints = await import("../../stored/checkpoints/checkpoints.ts");
+  const checkpoints = await import("../stored-searches/checkpoints/checkpoints.ts");
   if (resume) checkpoints.checkpointIn(directory);
   else checkpoints.prepareCheckpoint(directory);
   checkpoints.expectOnlyOwnFiles(directory);
-  const unlock = (await import("../../stored/checkpoints/checkpoint-lock.ts")).lockCheckpoint(directory);
+  const unlock = (await import("../stored-searches/checkpoints/checkpoint-lock.ts")).lockCheckpoint(
+    directory,
+  );
   return () => {
     // The next search could not tell such files from the user's.
     orElse(() => checkpoints.removeUnfinished(directory), null);

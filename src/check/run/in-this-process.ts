@@ -3,18 +3,18 @@
  * top level, runs in the workers, so that this thread can terminate it.
  */
 
-import { bundleSpec } from "../../load/bundle-spec.ts";
-import { type VariablesRead, variablesRead } from "../../load/content-hash.ts";
-import type { CheckedOptions } from "../../options/options.ts";
+import { EXIT } from "../../base/errors.ts";
+import { displayPath } from "../../base/os/paths.ts";
 import { checkReport } from "../../report/formats/json.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
-import { withoutPass } from "../../simulate/outcome.ts";
-import { EXIT } from "../../system/errors.ts";
-import { displayPath } from "../../system/paths.ts";
 import type { SearchOnce } from "../attempts/run-attempts.ts";
+import { bundleSpec } from "../load/bundle-spec.ts";
+import { type VariablesRead, variablesRead } from "../load/content-hash.ts";
 import { concluded } from "../notes/conclude.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import { withoutPass } from "../simulate/outcome.ts";
 import type { SearchedRow } from "../sizes/row.ts";
 import { type RowHooks, RowRunner } from "../sizes/row-runner.ts";
 import { adviserFor } from "./adviser.ts";

@@ -2,16 +2,16 @@
 
 import { parse } from "node:path";
 import { setFlagsFromString } from "node:v8";
+import { hideFreshPages } from "../../base/os/fresh-pages.ts";
+import { hideHugePages } from "../../base/os/huge-pages.ts";
+import { otherProcesses } from "../../base/os/other-processes.ts";
+import { removeDirectory, useTemporaryRoot } from "../../base/os/temporary-directory.ts";
+import { specScope } from "../../base/spec-scope.ts";
+import { countBeside } from "../../search/memory/memory-gauge.ts";
+import { freeReserved } from "../../search/memory/reserved.ts";
 import type { Progress } from "../../search/result.ts";
-import { countBeside } from "../../search/system/memory-gauge.ts";
-import { freeReserved } from "../../search/system/reserved.ts";
 import { isPoolClean } from "../../search/threads/pool.ts";
-import { errorData } from "../../system/error-data.ts";
-import { hideFreshPages } from "../../system/fresh-pages.ts";
-import { hideHugePages } from "../../system/huge-pages.ts";
-import { otherProcesses } from "../../system/other-processes.ts";
-import { removeDirectory, useTemporaryRoot } from "../../system/temporary-directory.ts";
-import { specScope } from "../../util/spec-scope.ts";
+import { errorData } from "../errors/error-data.ts";
 import { type CheckHooks, checkHere } from "./in-this-process.ts";
 import type { FromProcess, ToProcess } from "./process.ts";
 

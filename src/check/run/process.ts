@@ -5,18 +5,18 @@
  */
 import { type ChildProcess, fork } from "node:child_process";
 import { fileURLToPath } from "node:url";
-import type { VariablesRead } from "../../load/content-hash.ts";
-import type { CheckedOptions } from "../../options/options.ts";
-import { grouped } from "../../report/layout.ts";
+import { EXIT, UserError } from "../../base/errors.ts";
+import { withFreshPages } from "../../base/os/fresh-pages.ts";
+import { withHugePages } from "../../base/os/huge-pages.ts";
+import { removeDirectory, temporaryDirectory } from "../../base/os/temporary-directory.ts";
+import { grouped } from "../../base/text/layout.ts";
 import { repeatText } from "../../report/progress/found-text.ts";
 import type { SizeRow } from "../../report/sizes.ts";
 import { inheritedArguments, inheritedEnvironment } from "../../search/node-options.ts";
 import type { Progress } from "../../search/result.ts";
-import { type ErrorData, thrownFrom } from "../../system/error-data.ts";
-import { EXIT, UserError } from "../../system/errors.ts";
-import { withFreshPages } from "../../system/fresh-pages.ts";
-import { withHugePages } from "../../system/huge-pages.ts";
-import { removeDirectory, temporaryDirectory } from "../../system/temporary-directory.ts";
+import { type ErrorData, thrownFrom } from "../errors/error-data.ts";
+import type { VariablesRead } from "../load/content-hash.ts";
+import type { CheckedOptions } from "../options/options.ts";
 import type { CheckHooks, FinishedRun } from "./in-this-process.ts";
 
 export type ToProcess =

@@ -1,7 +1,7 @@
 /** Calls the `onProgress` of a program. It runs in an event handler, where an error would end the program's process. */
 
-import type { CheckOptions } from "../../options/check-options.ts";
 import type { Progress } from "../../search/result.ts";
+import type { CheckOptions } from "../options/check-options.ts";
 
 type Hooks = Pick<CheckOptions, "onProgress" | "signal">;
 

@@ -1,12 +1,12 @@
 /** Writes the error of `assertHolds` for a check that has not passed. */
 
-import type { CheckOptions } from "../../options/check-options.ts";
+import { EXIT, writeInternalError, wrongOption } from "../../base/errors.ts";
+import { logLine } from "../../base/text/printable.ts";
 import { conclusionOf } from "../../report/conclusion.ts";
 import { textOfRun } from "../../report/formats/kinds.ts";
 import { failingNotes, noteText } from "../../report/notes.ts";
-import { logLine } from "../../report/printable.ts";
-import { EXIT, writeInternalError, wrongOption } from "../../system/errors.ts";
 import { withDebugCommand } from "../debug/saved-failures.ts";
+import type { CheckOptions } from "../options/check-options.ts";
 import type { FinishedRun } from "./in-this-process.ts";
 
 export function refuseExpect({ expect }: CheckOptions): void {

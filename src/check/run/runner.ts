@@ -1,7 +1,7 @@
 /** Chooses where checks run: in child processes, or all in this process. */
 
-import type { CheckedOptions } from "../../options/options.ts";
-import { errorData, thrownFrom } from "../../system/error-data.ts";
+import { errorData, thrownFrom } from "../errors/error-data.ts";
+import type { CheckedOptions } from "../options/options.ts";
 import type { CheckHooks, FinishedRun } from "./in-this-process.ts";
 import { CheckProcess } from "./process.ts";
 
@@ -15,7 +15,7 @@ export interface CheckRunner {
 /** Runs a check with threads of this process, and then frees its address space. */
 export const checkAndFree: CheckRunner["check"] = async (path, options, hooks) => {
   const { checkHere } = await import("./in-this-process.ts");
-  const { freeReserved } = await import("../../search/system/reserved.ts");
+  const { freeReserved } = await import("../../search/memory/reserved.ts");
   try {
     return await checkHere(path, options, hooks);
   } finally {

@@ -1,9 +1,9 @@
 /** Runs checks in child processes that stay for the next check, with their idle threads. */
 
-import type { CheckedOptions } from "../../options/options.ts";
 import { environmentKey } from "../../search/node-options.ts";
 import { IdleList } from "../../search/threads/idle-list.ts";
 import { endIdleThreads, hasRoomForReuse } from "../../search/threads/pool.ts";
+import type { CheckedOptions } from "../options/options.ts";
 import type { CheckHooks, FinishedRun } from "./in-this-process.ts";
 import { CheckProcess } from "./process.ts";
 

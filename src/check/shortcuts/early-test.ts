@@ -5,10 +5,10 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { stopTraits } from "../../engine/stop.ts";
-import type { CheckedOptions } from "../../options/options.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchHooks } from "../../search/options.ts";
 import type { SearchResult } from "../../search/result.ts";
+import type { CheckedOptions } from "../options/options.ts";
 import type { TestRequest, TestResult } from "./model-test.ts";
 import { requestForPass } from "./run-test.ts";
 

@@ -3,11 +3,11 @@
  * unsound. A copy may have any name, so its declarations identify it.
  */
 import { readFileSync } from "node:fs";
+import { orElse } from "../../base/errors.ts";
+import { inSpecs } from "../../base/os/packaged.ts";
+import { listed } from "../../base/text/layout.ts";
 import { quoted } from "../../report/assumptions.ts";
-import { listed } from "../../report/layout.ts";
 import type { Declared, RunInfo } from "../../report/run-info.ts";
-import { orElse } from "../../system/errors.ts";
-import { inSpecs } from "../../system/packaged.ts";
 
 export interface Original {
   /** The path in specs/. Projects still have copies of plain/raft.ts and plain/zab.ts, which 0.10.0 was the last to have. */

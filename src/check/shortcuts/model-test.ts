@@ -1,19 +1,19 @@
 /** The searches of one model without some of its shortcuts: each alone, all together, and in pairs. */
 
-import type { ParameterValues } from "../../bounds/declare.ts";
-import { canStart, type SizedModel } from "../../bounds/declare.ts";
-import { listed } from "../../report/layout.ts";
+import { describeThrown, oneLine, orElse } from "../../base/errors.ts";
+import { listed } from "../../base/text/layout.ts";
 import {
   type JointShortcutTest,
   NEEDED_TO_START,
   type ShortcutTest,
   type UntestedShortcut,
 } from "../../report/shortcuts.ts";
+import type { ParameterValues } from "../../search/bounds/declare.ts";
+import { canStart, type SizedModel } from "../../search/bounds/declare.ts";
 import { AddressSpaceError } from "../../search/reserve.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import { SpecError } from "../../spec/errors.ts";
 import { withShortcutsOff } from "../../spec/shortcuts/switch.ts";
-import { describeThrown, oneLine, orElse } from "../../system/errors.ts";
 import {
   type Claim,
   type Contradiction,

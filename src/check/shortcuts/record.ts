@@ -3,8 +3,8 @@
  * does not. A spec is identified by the texts of all its files, wherever they are and whatever their names are.
  */
 import { readFileSync } from "node:fs";
-import { hashOf } from "../../load/content-hash.ts";
-import { inSpecs } from "../../system/packaged.ts";
+import { inSpecs } from "../../base/os/packaged.ts";
+import { hashOf } from "../load/content-hash.ts";
 
 export const RECORD_FILE = inSpecs("tested-sources.json");
 

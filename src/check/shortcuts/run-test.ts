@@ -1,14 +1,14 @@
 /** Starts the test of a check's shortcuts, from the main thread. */
 
-import { type Bundle, bundleData } from "../../load/bundle.ts";
-import { SpecThread } from "../../load/spec-thread.ts";
-import type { CheckedOptions } from "../../options/options.ts";
+import { EXIT, UserError } from "../../base/errors.ts";
+import { isAddressSpaceLimited } from "../../base/os/address-space.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";
-import { isAddressSpaceLimited } from "../../system/address-space.ts";
-import { EXIT, UserError } from "../../system/errors.ts";
+import { type Bundle, bundleData } from "../load/bundle.ts";
+import { SpecThread } from "../load/spec-thread.ts";
+import type { CheckedOptions } from "../options/options.ts";
 import type { TestRequest, TestResult } from "./model-test.ts";
 import { type ExtraThread, ExtraThreads } from "./searches/extra-threads.ts";
 import { SEARCH_BYTES_MAX, THREADS_MAX, threadsWithin } from "./searches/test-memory.ts";

@@ -1,12 +1,12 @@
 /** Chooses the parameters with which the shortcuts of a large check are tested. No value exceeds that of the check. */
 
-import type { ParameterValues } from "../../bounds/declare.ts";
-import { type SizedModel, startableWith } from "../../bounds/declare.ts";
-import { Sizes } from "../../bounds/sizes.ts";
+import { firstByKey } from "../../base/maps.ts";
+import type { ParameterValues } from "../../search/bounds/declare.ts";
+import { type SizedModel, startableWith } from "../../search/bounds/declare.ts";
+import { Sizes } from "../../search/bounds/sizes.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import { asLimit } from "../../spec/faults/amounts.ts";
 import type { IntegerParameter } from "../../spec/parameters.ts";
-import { firstByKey } from "../../util/maps.ts";
 
 /** With two nodes, half of the known mistakes that Raft's shortcuts hide have no effect. */
 const NODES = 3;

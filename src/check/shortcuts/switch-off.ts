@@ -1,14 +1,14 @@
 /** The options of a check that is repeated without a shortcut. */
 
-import { withValues } from "../../options/changes.ts";
-import { wordsFor } from "../../options/check-words.ts";
-import type { GivenParameter } from "../../options/option-table.ts";
-import type { CheckedOptions } from "../../options/options.ts";
-import type { SwitchedOffShortcut } from "../../plan/objection.ts";
+import { shellCommand } from "../../base/os/shell.ts";
+import type { SwitchedOffShortcut } from "../../engine/objections/objection.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { HiddenRead } from "../../spec/shortcuts/hidden-fields.ts";
 import { SHORTCUTS_OFF, withShortcutsOff } from "../../spec/shortcuts/switch.ts";
-import { shellCommand } from "../../system/shell.ts";
+import { withValues } from "../options/changes.ts";
+import { wordsFor } from "../options/check-words.ts";
+import type { GivenParameter } from "../options/option-table.ts";
+import type { CheckedOptions } from "../options/options.ts";
 import type { Hidden } from "./model-test.ts";
 
 export function withoutShortcut(
@@ -59,7 +59,7 @@ export function switchOff(options: CheckedOptions, one: SwitchedOffShortcut): Ch
 export async function asInCheckpoint(options: CheckedOptions): Promise<CheckedOptions> {
   const { checkpoint } = options.search;
   if (checkpoint?.resume !== true) return options;
-  const { checkpointIn } = await import("../../stored/checkpoints/checkpoints.ts");
+  const { checkpointIn } = await import("../stored-searches/checkpoints/checkpoints.ts");
   const { switchedOff = [], version, begunIn = version } = checkpointIn(checkpoint.directory).about;
   return switchedOff.reduce(switchOff, { ...options, begunIn });
 }

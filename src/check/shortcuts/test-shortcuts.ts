@@ -3,10 +3,10 @@
  * may need a larger model, or a rare trace. It runs in the thread that has loaded the spec.
  */
 
-import type { SizedModel } from "../../bounds/declare.ts";
+import { firstByKey } from "../../base/maps.ts";
+import type { SizedModel } from "../../search/bounds/declare.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { firstByKey } from "../../util/maps.ts";
 import { VariedModels } from "../../walks/varied-models.ts";
 import { ModelTest, SMALL_STATES, type TestRequest, type TestResult } from "./model-test.ts";
 import type { SharedSearches } from "./searches/shared-searches.ts";

@@ -1,10 +1,10 @@
 /** The thread program that tests shortcuts. It declares other models than the check, so no worker of the search can run it. */
 
-import { type BundleFile, openBundle } from "../../load/bundle.ts";
-import { type LoadedFile, openSpec } from "../../load/load-spec.ts";
+import { orElse } from "../../base/errors.ts";
+import { specScope } from "../../base/spec-scope.ts";
 import { mute } from "../../sanitizer/patches/spec-console.ts";
-import { orElse } from "../../system/errors.ts";
-import { specScope } from "../../util/spec-scope.ts";
+import { type BundleFile, openBundle } from "../load/bundle.ts";
+import { type LoadedFile, openSpec } from "../load/load-spec.ts";
 import type { TestRequest, TestResult } from "./model-test.ts";
 import { type LimitedResult, runTask, type SearchTask } from "./searches/limited-search.ts";
 import { SharedSearches } from "./searches/shared-searches.ts";

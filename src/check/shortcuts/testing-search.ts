@@ -5,21 +5,21 @@
  * The test follows the search, because a violation needs none. A large search gets it sooner (early-test.ts).
  */
 
-import type { Bundle } from "../../load/bundle.ts";
-import type { CheckedOptions } from "../../options/options.ts";
-import type { Objection, SwitchedOffShortcut } from "../../plan/objection.ts";
+import { orElse } from "../../base/errors.ts";
+import { firstByKey } from "../../base/maps.ts";
+import { TIMER_MS_MAX } from "../../base/os/timers.ts";
+import type { Objection, SwitchedOffShortcut } from "../../engine/objections/objection.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { oneOfEachGroup, type Shortcuts } from "../../report/shortcuts.ts";
 import type { SearchResult } from "../../search/result.ts";
-import { withoutVerdict } from "../../simulate/outcome.ts";
-import type { Searched } from "../../simulate/state.ts";
 import type { Note, Observation } from "../../spec/notes.ts";
 import { type HiddenRead, hiddenReadsIn } from "../../spec/shortcuts/hidden-fields.ts";
 import { switchNameOf } from "../../spec/shortcuts/switch.ts";
-import { orElse } from "../../system/errors.ts";
-import { TIMER_MS_MAX } from "../../system/timers.ts";
-import { firstByKey } from "../../util/maps.ts";
+import type { Bundle } from "../load/bundle.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import { withoutVerdict } from "../simulate/outcome.ts";
+import type { Searched } from "../simulate/state.ts";
 import { EarlyTest, type Test } from "./early-test.ts";
 import { assumedOfCopy } from "./edited-copy.ts";
 import type { TestRequest, TestResult } from "./model-test.ts";

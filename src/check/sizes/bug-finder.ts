@@ -1,7 +1,7 @@
 /** Runs the bug finder on a large size. Each violation is one that the search of that size would find if it ended. */
 import { setTimeout as pause } from "node:timers/promises";
-import { fitting } from "../../options/changes.ts";
-import { decisive } from "../../options/check-words.ts";
+import { fitting } from "../options/changes.ts";
+import { decisive } from "../options/check-words.ts";
 import {
   type EndedRow,
   hasFinding,

@@ -1,11 +1,11 @@
 /** Chooses the row that gives a command its verdict, and joins the doubts of all rows. These are pure functions. */
 
-import type { CheckedOptions } from "../../options/options.ts";
+import { firstByKey } from "../../base/maps.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import { closes, doubtsOf, isAbsence } from "../../report/doubts.ts";
 import { ACCEPTED, idOfNote, type Note } from "../../report/notes.ts";
 import type { SizeRow, Sizes } from "../../report/sizes.ts";
-import { firstByKey } from "../../util/maps.ts";
+import type { CheckedOptions } from "../options/options.ts";
 import { labelOf, listedRow } from "./listed-row.ts";
 import { doubtsOfOmitted } from "./omitted.ts";
 import { type EndedRow, hasFinding, holds, isRequired, isSearched, type SearchedRow } from "./row.ts";

@@ -1,6 +1,6 @@
 /** Searches the sizes in a spec's `checks`, beside the main size. */
-import { optionsOfEntry } from "../../options/declared-checks.ts";
-import { type CheckedOptions, checkOptions, type RawOptions } from "../../options/options.ts";
+
+import { EXIT, UserError } from "../../base/errors.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { DeclaredCheck } from "../../spec/checks.ts";
 import { asLimit } from "../../spec/faults/amounts.ts";
@@ -11,8 +11,9 @@ import {
   type PropertySelection,
   selectedAmong,
 } from "../../spec/selection.ts";
-import { errorData } from "../../system/error-data.ts";
-import { EXIT, UserError } from "../../system/errors.ts";
+import { errorData } from "../errors/error-data.ts";
+import { optionsOfEntry } from "../options/declared-checks.ts";
+import { type CheckedOptions, checkOptions, type RawOptions } from "../options/options.ts";
 import { searchMainSize } from "./main-size.ts";
 import {
   type EndedRow,

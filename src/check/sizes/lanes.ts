@@ -1,6 +1,7 @@
 /** Shares the workers of a command among its rows. Rows begin in the order in which they ask. */
+
+import { commitsAtOnce } from "../../base/os/memory.ts";
 import type { SearchOptions } from "../../search/options.ts";
-import { commitsAtOnce } from "../../system/memory.ts";
 
 /** Each row that runs beside others gets at least this much of `--max-memory`. */
 const BYTES_OF_ROW = 2 ** 30;

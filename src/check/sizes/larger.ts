@@ -5,9 +5,10 @@
  * The order of the rows and their limits depend only on counts. Idle lanes search the next sizes in advance, but those
  * results are read in the same order, so every machine gives the same rows.
  */
-import type { Resizing } from "../../bounds/resizing.ts";
+
 import { doubtsOf, isAbsence } from "../../report/doubts.ts";
 import { ACCEPTED, failingNotes, idOfNote, noteFields } from "../../report/notes.ts";
+import type { Resizing } from "../../search/bounds/resizing.ts";
 import {
   type EndedRow,
   hasFinding,

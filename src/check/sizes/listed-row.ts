@@ -1,12 +1,13 @@
 /** Converts a row into the data that reports show. */
-import type { GivenParameter } from "../../options/option-table.ts";
-import type { CheckedOptions } from "../../options/options.ts";
+
+import { listed } from "../../base/text/layout.ts";
 import { conclusionOf } from "../../report/conclusion.ts";
 import { isTemporal } from "../../report/lasso.ts";
-import { listed } from "../../report/layout.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SizeRow } from "../../report/sizes.ts";
 import type { SearchResult } from "../../search/result.ts";
+import type { GivenParameter } from "../options/option-table.ts";
+import type { CheckedOptions } from "../options/options.ts";
 import { type EndedRow, isSearched, type SearchedRow } from "./row.ts";
 
 /** A row names at most this many properties. */

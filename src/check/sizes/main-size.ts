@@ -2,7 +2,7 @@
  * Searches the size that the command asks for. If it is large, smaller sizes and the bug finder run beside its search,
  * and `--reduce` takes over from an ordinary search that will not end.
  */
-import { fitting } from "../../options/changes.ts";
+import { fitting } from "../options/changes.ts";
 import { findBug } from "./bug-finder.ts";
 import { isLarge, mayEnd } from "./forecast.ts";
 import {

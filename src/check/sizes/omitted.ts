@@ -2,10 +2,11 @@
  * No pass omits a class of properties. If a method checks no deadlocks or temporal properties, the ordinary search covers
  * them in a size that it can finish. If it cannot, the check gets a doubt with the exit code of a missing verdict.
  */
-import { decisive } from "../../options/check-words.ts";
+
 import type { Note } from "../../report/notes.ts";
 import { placeOf } from "../../report/run-info.ts";
 import { asLimit } from "../../spec/faults/amounts.ts";
+import { decisive } from "../options/check-words.ts";
 import {
   type EndedRow,
   hasFinding,

@@ -3,22 +3,22 @@
  * limits on time and memory. The runner decides nothing; schedule.ts does.
  */
 
-import type { CheckedOptions } from "../../options/options.ts";
+import { EXIT, UserError, writeInternalError } from "../../base/errors.ts";
+import { cached } from "../../base/maps.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SizeRow } from "../../report/sizes.ts";
+import { freeReserved } from "../../search/memory/reserved.ts";
 import type { SearchHooks } from "../../search/options.ts";
 import type { Progress, SearchResult } from "../../search/result.ts";
 import { searchInThreads } from "../../search/search.ts";
-import { freeReserved } from "../../search/system/reserved.ts";
-import { errorData } from "../../system/error-data.ts";
-import { EXIT, UserError, writeInternalError } from "../../system/errors.ts";
-import { cached } from "../../util/maps.ts";
 import { withEarlierAttempts } from "../attempts/earlier-attempts.ts";
 import { FailureProgress } from "../attempts/failure-progress.ts";
 import { reachVerdict } from "../attempts/reach-verdict.ts";
 import type { SearchOnce } from "../attempts/run-attempts.ts";
 import type { Surroundings } from "../attempts/search-or-simulate.ts";
+import { errorData } from "../errors/error-data.ts";
 import { describeRun, explainResult } from "../explain/explain.ts";
+import type { CheckedOptions } from "../options/options.ts";
 import type { SpecToCheck } from "../prepare/unloaded-spec.ts";
 import type { Profile } from "../trials/questions/profile.ts";
 import { Trials } from "../trials/trials.ts";

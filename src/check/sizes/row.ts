@@ -1,18 +1,19 @@
 /** A row is one search of one size of the model. This file has the facts that the scheduler reads from a result. */
-import type { ParameterValues } from "../../bounds/declare.ts";
-import { withValues } from "../../options/changes.ts";
-import { decisive } from "../../options/check-words.ts";
-import { allowingReduce } from "../../options/implied-reduce.ts";
-import type { GivenParameter } from "../../options/option-table.ts";
-import { type CheckedOptions, checkOptions } from "../../options/options.ts";
+
 import { judgementOf } from "../../report/conclusion.ts";
 import { isTemporal } from "../../report/lasso.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SizeRow } from "../../report/sizes.ts";
+import type { ParameterValues } from "../../search/bounds/declare.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { isNameList } from "../../spec/selection.ts";
 import type { FailureProgress } from "../attempts/failure-progress.ts";
 import type { LastSearch } from "../attempts/reach-verdict.ts";
+import { withValues } from "../options/changes.ts";
+import { decisive } from "../options/check-words.ts";
+import { allowingReduce } from "../options/implied-reduce.ts";
+import type { GivenParameter } from "../options/option-table.ts";
+import { type CheckedOptions, checkOptions } from "../options/options.ts";
 
 export interface Row extends Pick<SizeRow, "role" | "name"> {
   readonly options: CheckedOptions;

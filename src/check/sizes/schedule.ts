@@ -10,7 +10,7 @@
 import { judgementOf } from "../../report/conclusion.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
-import { withoutVerdict } from "../../simulate/outcome.ts";
+import { withoutVerdict } from "../simulate/outcome.ts";
 import { decidingRow, mainRow, sizesOf } from "./decide.ts";
 import { searchDeclared, usesChecks } from "./declared.ts";
 import { searchLarger } from "./larger.ts";

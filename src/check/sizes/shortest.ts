@@ -1,5 +1,5 @@
 /** Replaces a trace of the bug finder by a shortest one, if an ordinary search with its lowest bounds finds that in time. */
-import { exhaustiveOptions } from "../../simulate/spent/spent.ts";
+import { exhaustiveOptions } from "../simulate/spent/spent.ts";
 import { hasFinding, optionsOfRow, type SearchedRow } from "./row.ts";
 import type { RowRunner } from "./row-runner.ts";
 

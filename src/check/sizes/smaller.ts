@@ -2,11 +2,12 @@
  * Searches smaller sizes with the ordinary search, from the smallest upwards. Only a size in which every action runs says
  * something about the protocol, so no other is listed, unless it fails.
  */
-import type { Resizing } from "../../bounds/resizing.ts";
-import { decisive } from "../../options/check-words.ts";
-import type { CheckedOptions } from "../../options/options.ts";
+
 import { judgementOf } from "../../report/conclusion.ts";
 import { ACCEPTED } from "../../report/notes.ts";
+import type { Resizing } from "../../search/bounds/resizing.ts";
+import { decisive } from "../options/check-words.ts";
+import type { CheckedOptions } from "../options/options.ts";
 import {
   type EndedRow,
   hasFinding,

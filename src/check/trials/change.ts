@@ -1,11 +1,11 @@
 /** A change of a check, and the command that results from it. */
 
-import type { ParameterValues } from "../../bounds/declare.ts";
-import type { Proposal } from "../../options/changes.ts";
-import { fitting, withValues } from "../../options/changes.ts";
-import { decisive, leavingOut } from "../../options/check-words.ts";
-import type { CheckedOptions } from "../../options/options.ts";
-import { simulationOptions } from "../../options/simulate-command.ts";
+import type { ParameterValues } from "../../search/bounds/declare.ts";
+import type { Proposal } from "../options/changes.ts";
+import { fitting, withValues } from "../options/changes.ts";
+import { decisive, leavingOut } from "../options/check-words.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import { simulationOptions } from "../options/simulate-command.ts";
 
 export interface Change {
   readonly values?: ParameterValues;

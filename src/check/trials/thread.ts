@@ -2,9 +2,10 @@
  * The thread program that answers questions about a spec. They declare its model with other parameters, which must not happen
  * in a worker of the search: the spec could keep them in a module variable.
  */
-import { type BundleFile, openBundle } from "../../load/bundle.ts";
-import { openSpec } from "../../load/load-spec.ts";
+
 import { mute } from "../../sanitizer/patches/spec-console.ts";
+import { type BundleFile, openBundle } from "../load/bundle.ts";
+import { openSpec } from "../load/load-spec.ts";
 import type { AskedModel } from "./questions/question.ts";
 
 /** Most checks ask one question at most, so each is loaded on demand. */

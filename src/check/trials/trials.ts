@@ -2,18 +2,19 @@
  * The one way to try a changed check before it is advised: by a short search with one worker, or by a question to the spec's
  * declarations. Trials have time limits, so no verdict may depend on them.
  */
-import { type Bundle, bundleData } from "../../load/bundle.ts";
-import { SpecThread } from "../../load/spec-thread.ts";
-import type { Proposal } from "../../options/changes.ts";
-import { commandFor } from "../../options/check-words.ts";
-import { allowingReduce } from "../../options/implied-reduce.ts";
-import { type CheckedOptions, checkOptions } from "../../options/options.ts";
-import { firstPlan } from "../../plan/plan.ts";
+
 import type { RunInfo } from "../../report/run-info.ts";
 import { makeRoom } from "../../search/make-room.ts";
+import { firstPlan } from "../../search/plan/plan.ts";
 import { FailureProgress } from "../attempts/failure-progress.ts";
 import { reachVerdict } from "../attempts/reach-verdict.ts";
 import type { SearchOnce } from "../attempts/run-attempts.ts";
+import { type Bundle, bundleData } from "../load/bundle.ts";
+import { SpecThread } from "../load/spec-thread.ts";
+import type { Proposal } from "../options/changes.ts";
+import { commandFor } from "../options/check-words.ts";
+import { allowingReduce } from "../options/implied-reduce.ts";
+import { type CheckedOptions, checkOptions } from "../options/options.ts";
 import { type Change, proposalOf } from "./change.ts";
 import type { AnswerOf, Question, RequestOf } from "./thread.ts";
 import { type Answered, gaveUpAt, NO_MEMORY, NO_TIME, searched, type Tried } from "./tried.ts";

@@ -1,10 +1,11 @@
 /** The outcomes of a trial. */
+
+import { EXIT, writeInternalError } from "../../base/errors.ts";
+import { plural } from "../../base/text/layout.ts";
 import { judgementOf } from "../../report/conclusion.ts";
-import { plural } from "../../report/layout.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
-import { errorData } from "../../system/error-data.ts";
-import { EXIT, writeInternalError } from "../../system/errors.ts";
+import { errorData } from "../errors/error-data.ts";
 
 export interface Searched {
   /** "ended": the search has a verdict, and no violation. "failed": it has found one. */

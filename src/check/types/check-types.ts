@@ -2,8 +2,9 @@
  * Type-checks a spec. The result is never stored: bundling erases types, so the hashes of the result cache and of
  * checkpoints do not cover them.
  */
+
+import { displayPath, slashed } from "../../base/os/paths.ts";
 import type { TypeCheck, TypeMistake } from "../../report/type-check.ts";
-import { displayPath, slashed } from "../../system/paths.ts";
 import { NotChecked } from "./compiler.ts";
 import { type CompilerOutput, type Diagnostic, quotedIn } from "./diagnostics.ts";
 import { isLikelyMistake, UNRESOLVED_IMPORT } from "./likely-mistakes.ts";

@@ -1,7 +1,7 @@
 /** Parses the output of `tsc --pretty false --listFiles`. */
 import { isAbsolute, resolve } from "node:path";
-import type { Place } from "../../step/trace.ts";
-import { pathInside } from "../../system/paths.ts";
+import { pathInside } from "../../base/os/paths.ts";
+import type { Place } from "../../engine/step/trace.ts";
 import { NotChecked } from "./compiler.ts";
 
 export interface Diagnostic {

@@ -6,9 +6,9 @@ import { existsSync } from "node:fs";
 import { builtinModules } from "node:module";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { writeScratch } from "../../files/scratch.ts";
-import { orElse } from "../../system/errors.ts";
-import { removeDirectory, temporaryDirectory } from "../../system/temporary-directory.ts";
+import { orElse } from "../../base/errors.ts";
+import { writeScratch } from "../../base/files/scratch.ts";
+import { removeDirectory, temporaryDirectory } from "../../base/os/temporary-directory.ts";
 import { NotChecked, runCompiler } from "./compiler.ts";
 import { CANARY, type CompilerOutput, parseOutput } from "./diagnostics.ts";
 
@@ -28,7 +28,7 @@ const PACKAGE = fileURLToPath(new URL("../../../", import.meta.url));
 export const OWN_ALIASES: Aliases = {
   dscheck: [join(PACKAGE, "dist/index.d.ts")],
   "dscheck/specs/*": [join(PACKAGE, "specs/*")],
-  // src/build/immutable-types.js writes this file.
+  // scripts/build/immutable-types.js writes this file.
   immutable: [join(PACKAGE, "dist/check/types/immutable.d.cts")],
 };
 

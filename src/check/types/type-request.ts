@@ -1,12 +1,12 @@
 /** Decides whether a check includes a type check, and of which files. */
 
 import { resolve } from "node:path";
-import { labelOf } from "../../options/option-table.ts";
-import type { CheckedOptions } from "../../options/options.ts";
-import { foundFiles } from "../../options/tla-files.ts";
+import { wrongOption } from "../../base/errors.ts";
+import { displayPath } from "../../base/os/paths.ts";
 import { TYPES_MODES, type TypeCheck, type TypesMode } from "../../report/type-check.ts";
-import { wrongOption } from "../../system/errors.ts";
-import { displayPath } from "../../system/paths.ts";
+import { labelOf } from "../options/option-table.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import { foundFiles } from "../options/tla-files.ts";
 
 export interface TypeRequest {
   readonly mode: TypeCheck["mode"];

@@ -1,5 +1,5 @@
 /** Formats published bugs and patterns: the tables of `dscheck bugs`, and the text of `dscheck reproduce`. */
-import { columns, hang, plural, truncated } from "../../report/layout.ts";
+import { columns, hang, plural, truncated } from "../../base/text/layout.ts";
 import type { Paint } from "../../report/text/style.ts";
 import type { Pattern } from "./patterns.ts";
 import { type BugKind, type BugRun, mainRuns, type PublishedBug } from "./registry.ts";

@@ -1,8 +1,8 @@
 /** `dscheck bugs`: lists the patterns and published bugs that can be reproduced, optionally filtered by words. */
 
-import type { Arguments } from "../../io/arguments.ts";
-import { documentText, paint, print, width } from "../../io/terminal.ts";
-import { EXIT, wrongOption } from "../../system/errors.ts";
+import { EXIT, wrongOption } from "../../base/errors.ts";
+import type { Arguments } from "../../check/command-line/arguments.ts";
+import { documentText, paint, print, width } from "../../check/command-line/terminal.ts";
 import { bugIndex, bugTable, indexTable, patternTable } from "./bug-text.ts";
 import { type Pattern, readPatterns } from "./patterns.ts";
 import { matching, type PublishedBug, readBugs } from "./registry.ts";

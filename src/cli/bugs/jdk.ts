@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync, realpathSync } from "node:fs";
 import { homedir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
-import { EXIT, orElse, UserError } from "../../system/errors.ts";
+import { EXIT, orElse, UserError } from "../../base/errors.ts";
 
 interface Jdk {
   readonly home: string;

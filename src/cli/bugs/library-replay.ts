@@ -1,10 +1,10 @@
 /** The thread program of `reproduce --real` for a bug without a model: replays its scenario on one version of the library. */
 
+import { EXIT, UserError } from "../../base/errors.ts";
 import { runReplay } from "../../check/replay/run-replay.ts";
-import type { DriveResult } from "../../drive/drive.ts";
-import { requestIn } from "../../io/traces/replay-file.ts";
+import { requestIn } from "../../check/trace-files/replay-file.ts";
+import type { DriveResult } from "../../real-code/replay/drive.ts";
 import type { ReplayReport } from "../../report/formats/replay-json.ts";
-import { EXIT, UserError } from "../../system/errors.ts";
 
 /** The lines about a step that show the delivered message, and how the node changes. */
 const ON_NODE = /^(received |server\[)/;

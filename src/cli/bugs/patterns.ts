@@ -1,7 +1,7 @@
 /** Reads the catalogue of fault-tolerance patterns (specs/patterns), each with a summary and its recorded runs. */
 
-import { loadDefaultExport } from "../../load/load-spec.ts";
-import { inSpecs } from "../../system/packaged.ts";
+import { inSpecs } from "../../base/os/packaged.ts";
+import { loadDefaultExport } from "../../check/load/load-spec.ts";
 import type { BugRun } from "./registry.ts";
 
 export type PatternRun = Omit<BugRun, "spec" | "seconds">;

@@ -1,16 +1,16 @@
 /** `dscheck reproduce --real`: builds a bug's driver for each version of the library, and drives the counterexample. */
 import { join } from "node:path";
-import type { DriveResult } from "../../drive/drive.ts";
-import { writeScratch } from "../../files/scratch.ts";
-import type { Arguments } from "../../io/arguments.ts";
-import { resources } from "../../io/raw-options.ts";
-import { documentText, paint, print, printOn, width } from "../../io/terminal.ts";
-import { SpecThread } from "../../load/spec-thread.ts";
+import { EXIT, wrongOption } from "../../base/errors.ts";
+import { writeScratch } from "../../base/files/scratch.ts";
+import { interrupted, interruptible } from "../../base/os/interrupt.ts";
+import { temporaryDirectory } from "../../base/os/temporary-directory.ts";
+import { hang, listed } from "../../base/text/layout.ts";
+import type { Arguments } from "../../check/command-line/arguments.ts";
+import { resources } from "../../check/command-line/raw-options.ts";
+import { documentText, paint, print, printOn, width } from "../../check/command-line/terminal.ts";
+import { SpecThread } from "../../check/load/spec-thread.ts";
+import type { DriveResult } from "../../real-code/replay/drive.ts";
 import { scriptFile } from "../../report/formats/script.ts";
-import { hang, listed } from "../../report/layout.ts";
-import { EXIT, wrongOption } from "../../system/errors.ts";
-import { interrupted, interruptible } from "../../system/interrupt.ts";
-import { temporaryDirectory } from "../../system/temporary-directory.ts";
 import { driveInThread, drivenText } from "../drive-command.ts";
 import { runRecorded } from "../suite/suite.ts";
 import { bugStory } from "./bug-text.ts";

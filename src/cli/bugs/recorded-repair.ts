@@ -1,13 +1,13 @@
 /** Pairs the recorded repair of a bug with a failing run, for `dscheck reproduce --max-nodes`. */
 import { isDeepStrictEqual } from "node:util";
-import { decisiveOptions } from "../../ci-gate/recorded-check.ts";
-import type { Side, VersionSource, VersionThread } from "../../diff/diff-version.ts";
-import type { Subject } from "../../diff/repair/subject.ts";
-import { withValues } from "../../options/changes.ts";
-import type { RawOptions } from "../../options/options.ts";
-import { wrongOption } from "../../system/errors.ts";
-import { inSpecs } from "../../system/packaged.ts";
-import { displayPath } from "../../system/paths.ts";
+import { wrongOption } from "../../base/errors.ts";
+import { inSpecs } from "../../base/os/packaged.ts";
+import { displayPath } from "../../base/os/paths.ts";
+import type { Side, VersionSource, VersionThread } from "../../changes/diff/diff-version.ts";
+import type { Subject } from "../../changes/diff/repair/subject.ts";
+import { decisiveOptions } from "../../changes/gate/recorded-check.ts";
+import { withValues } from "../../check/options/changes.ts";
+import type { RawOptions } from "../../check/options/options.ts";
 import type { Versions } from "../diff/repair/repair-command.ts";
 import { type BugRun, firstRepair } from "./registry.ts";
 

@@ -1,11 +1,11 @@
 /** Reads the registry of published bugs (specs/bugs), each with the recorded runs that show the bug and its repair. */
 
-import type { CheckConfig, RecordedCheck } from "../../ci-gate/config.ts";
-import { loadDefaultExport } from "../../load/load-spec.ts";
+import { wrongOption } from "../../base/errors.ts";
+import { inSpecs } from "../../base/os/packaged.ts";
+import type { CheckConfig, RecordedCheck } from "../../changes/gate/config.ts";
+import { loadDefaultExport } from "../../check/load/load-spec.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
-import { wrongOption } from "../../system/errors.ts";
-import { inSpecs } from "../../system/packaged.ts";
 
 /** A check that shows a bug or its repair. The spec's path is relative to specs/. */
 export interface BugRun extends CheckConfig {

@@ -4,15 +4,15 @@
  * always has all checks, because programs find them by position.
  */
 
-import type { Arguments } from "../../io/arguments.ts";
-import { resources } from "../../io/raw-options.ts";
-import { reportTargets, writeReports } from "../../io/report-files.ts";
-import { documentText, paint, print, printOn, width } from "../../io/terminal.ts";
+import { EXIT, wrongOption } from "../../base/errors.ts";
+import { interrupted, interruptible } from "../../base/os/interrupt.ts";
+import { plural } from "../../base/text/layout.ts";
+import type { Arguments } from "../../check/command-line/arguments.ts";
+import { resources } from "../../check/command-line/raw-options.ts";
+import { reportTargets, writeReports } from "../../check/command-line/report-files.ts";
+import { documentText, paint, print, printOn, width } from "../../check/command-line/terminal.ts";
 import { textOfRun } from "../../report/formats/kinds.ts";
-import { plural } from "../../report/layout.ts";
 import type { Paint } from "../../report/text/style.ts";
-import { EXIT, wrongOption } from "../../system/errors.ts";
-import { interrupted, interruptible } from "../../system/interrupt.ts";
 import { expectEffect } from "../check/check-command.ts";
 import { checksRepair, repairCommand } from "../diff/repair/repair-command.ts";
 import { commandOf, differencesOf, runRecorded } from "../suite/suite.ts";

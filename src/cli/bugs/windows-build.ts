@@ -1,7 +1,7 @@
 /** Adapts the commands of a driver's build to Windows. A builds.json is written once, with the conventions of Unix. */
 import { statSync } from "node:fs";
 import { join } from "node:path";
-import { replaceFile } from "../../files/scratch.ts";
+import { replaceFile } from "../../base/files/scratch.ts";
 import { runProgram } from "../run-program.ts";
 
 export interface DriverCommands {

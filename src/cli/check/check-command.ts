@@ -1,23 +1,23 @@
 /** `dscheck check`: runs one check, then prints its result and writes its reports. */
 
+import { writeInternalError } from "../../base/errors.ts";
+import { interrupted, interruptible, stopHandlingInterrupts } from "../../base/os/interrupt.ts";
+import type { Arguments } from "../../check/command-line/arguments.ts";
+import { commandFeatures, rawOptions } from "../../check/command-line/raw-options.ts";
+import { reportTargets, type Target, writeReports } from "../../check/command-line/report-files.ts";
+import { jsonText, paint, print, width } from "../../check/command-line/terminal.ts";
 import { withDebugCommand } from "../../check/debug/saved-failures.ts";
+import { refuseConflicts } from "../../check/options/combinations/refuse.ts";
+import { allowingReduce } from "../../check/options/implied-reduce.ts";
+import { withSizes } from "../../check/options/several-sizes.ts";
 import { type CommandHooks, runCheck, startCheck } from "../../check/run/check.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { withWholeTime } from "../../check/run/whole-time.ts";
-import type { Arguments } from "../../io/arguments.ts";
-import { commandFeatures, rawOptions } from "../../io/raw-options.ts";
-import { reportTargets, type Target, writeReports } from "../../io/report-files.ts";
-import { jsonText, paint, print, width } from "../../io/terminal.ts";
-import { refuseConflicts } from "../../options/combinations/refuse.ts";
-import { allowingReduce } from "../../options/implied-reduce.ts";
-import { withSizes } from "../../options/several-sizes.ts";
 import { progressLine } from "../../report/progress/progress.ts";
 import type { SizeRow } from "../../report/sizes.ts";
 import { sizeRowLines } from "../../report/text/sizes-text.ts";
 import type { SearchHooks } from "../../search/options.ts";
 import type { Progress } from "../../search/result.ts";
-import { writeInternalError } from "../../system/errors.ts";
-import { interrupted, interruptible, stopHandlingInterrupts } from "../../system/interrupt.ts";
 import { reportingFailure } from "./failed-reports.ts";
 
 /** Supplies text that goes to standard output ahead of the report. */
@@ -161,7 +161,7 @@ async function finishCheckpoint(
   { result }: FinishedRun,
   keepGoing: boolean,
 ): Promise<void> {
-  const { settleCheckpoint } = await import("../../stored/checkpoints/checkpoints.ts");
+  const { settleCheckpoint } = await import("../../check/stored-searches/checkpoints/checkpoints.ts");
   const howToResume = settleCheckpoint(directory, result, keepGoing);
   if (howToResume !== null) process.stderr.write(`dscheck: ${howToResume}\n`);
 }

@@ -1,17 +1,18 @@
 /** `--dump-graph FILE`: writes the state graph before the check starts. Gives up at a limit or an interrupt. */
+
+import { UserError } from "../../base/errors.ts";
+import { removeReport } from "../../base/files/outputs.ts";
+import { interrupted } from "../../base/os/interrupt.ts";
+import type { Arguments } from "../../check/command-line/arguments.ts";
+import { attempt } from "../../check/command-line/files.ts";
+import { inputsAtRisk } from "../../check/command-line/output-files.ts";
+import { commandFeatures, commandOptions } from "../../check/command-line/raw-options.ts";
+import { checkOutput } from "../../check/command-line/report-files.ts";
+import { SpecThread } from "../../check/load/spec-thread.ts";
+import { LimitError } from "../../check/load/thread-limits.ts";
+import { refuseInMode } from "../../check/options/combinations/refuse.ts";
 import { switchOff } from "../../check/shortcuts/switch-off.ts";
-import { removeReport } from "../../files/outputs.ts";
-import type { Arguments } from "../../io/arguments.ts";
-import { attempt } from "../../io/files.ts";
-import { inputsAtRisk } from "../../io/output-files.ts";
-import { commandFeatures, commandOptions } from "../../io/raw-options.ts";
-import { checkOutput } from "../../io/report-files.ts";
-import { SpecThread } from "../../load/spec-thread.ts";
-import { LimitError } from "../../load/thread-limits.ts";
-import { refuseInMode } from "../../options/combinations/refuse.ts";
 import type { RunInfo } from "../../report/run-info.ts";
-import { UserError } from "../../system/errors.ts";
-import { interrupted } from "../../system/interrupt.ts";
 
 /** Writes the graph anew if the check has switched shortcuts off. That graph may be too large, which must not hide the verdict. */
 export async function updateGraph(given: Arguments, file: string, { shortcuts }: RunInfo): Promise<void> {
@@ -34,8 +35,8 @@ export async function dumpGraph(
   checkOutput(`--dump-graph ${file}`, output);
   // If this run writes no graph, the graph of an earlier run could be mistaken for it.
   attempt(`cannot write the graph ${file}`, () => removeReport(output));
-  const thread = new SpecThread<typeof import("../../graph/graph-file.ts")>(
-    new URL("../../graph/graph-file.js", import.meta.url),
+  const thread = new SpecThread<typeof import("../../check/graph/graph-file.ts")>(
+    new URL("../../check/graph/graph-file.js", import.meta.url),
     { limits: options.search },
   );
   const why = await thread.callOnce("writeGraph", given.spec!, options, file).catch((error: unknown) => {

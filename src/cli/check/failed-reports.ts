@@ -1,12 +1,12 @@
 /** Reports a command that ends with an error. A CI system would otherwise read the report files of an earlier run. */
 
-import type { Arguments } from "../../io/arguments.ts";
-import { givenWords } from "../../io/raw-options.ts";
-import { reportTargets, writeReports } from "../../io/report-files.ts";
-import { print } from "../../io/terminal.ts";
+import { EXIT, oneLine, UserError } from "../../base/errors.ts";
+import { shellCommand } from "../../base/os/shell.ts";
+import type { Arguments } from "../../check/command-line/arguments.ts";
+import { givenWords } from "../../check/command-line/raw-options.ts";
+import { reportTargets, writeReports } from "../../check/command-line/report-files.ts";
+import { print } from "../../check/command-line/terminal.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
-import { EXIT, oneLine, UserError } from "../../system/errors.ts";
-import { shellCommand } from "../../system/shell.ts";
 
 /** The options that a report omits from its command. A value of --conf may be a credential. */
 const OMITTED = ["report", "format", "conf"];
@@ -27,8 +27,8 @@ export async function reportingFailure<Result>(
 
 /** Describes a run that has no result, for example because the spec or an option is wrong. */
 export async function failedRun(given: Arguments, error: unknown): Promise<ReportInput> {
-  const { exitCodeOfError } = await import("../../system/exit-code.ts");
-  const { packageVersion } = await import("../../system/version.ts");
+  const { exitCodeOfError } = await import("../../check/errors/exit-code.ts");
+  const { packageVersion } = await import("../../base/os/version.ts");
   const { failedInput } = await import("../../report/formats/failed-run.ts");
   const exitCode = exitCodeOfError(error);
   const command = given.command === "check" ? [] : [given.command];

@@ -1,17 +1,16 @@
 /** `dscheck <spec> --faults ... --minimal-faults`: runs and prints the analysis of minimal-faults.ts. */
 
-import { doubtError, judgedDoubts, policyFor, withJudgedDoubts } from "../../check/notes/conclude.ts";
-import { checkTypes } from "../../check/types/check-types.ts";
-import { typeRequest } from "../../check/types/type-request.ts";
-import type { Arguments } from "../../io/arguments.ts";
-import { commandFeatures, rawOptions } from "../../io/raw-options.ts";
-import { reportTargets } from "../../io/report-files.ts";
-import { documentText, paint, print, width } from "../../io/terminal.ts";
-import { specPath } from "../../load/spec-path.ts";
-import { SpecThread } from "../../load/spec-thread.ts";
-import { preparingLimits } from "../../load/thread-limits.ts";
-import type { ModelProperties } from "../../minimal-faults/declared-thread.ts";
-import { FaultSearches, optionsWith, wordsOf } from "../../minimal-faults/fault-searches.ts";
+import { EXIT, UserError, wrongOption } from "../../base/errors.ts";
+import { interrupted, interruptible, stopHandlingInterrupts } from "../../base/os/interrupt.ts";
+import type { Arguments } from "../../check/command-line/arguments.ts";
+import { commandFeatures, rawOptions } from "../../check/command-line/raw-options.ts";
+import { reportTargets } from "../../check/command-line/report-files.ts";
+import { documentText, paint, print, width } from "../../check/command-line/terminal.ts";
+import { specPath } from "../../check/load/spec-path.ts";
+import { SpecThread } from "../../check/load/spec-thread.ts";
+import { preparingLimits } from "../../check/load/thread-limits.ts";
+import type { ModelProperties } from "../../check/minimal-faults/declared-thread.ts";
+import { FaultSearches, optionsWith, wordsOf } from "../../check/minimal-faults/fault-searches.ts";
 import {
   type Budgets,
   combinationsOf,
@@ -19,11 +18,19 @@ import {
   type DeclaredProperty,
   type MinimalFaults,
   minimalFaults,
-} from "../../minimal-faults/minimal-faults.ts";
-import { commandFor } from "../../options/check-words.ts";
-import { refuseInMode } from "../../options/combinations/refuse.ts";
-import { type CheckedOptions, checkOptions, type RawOptions, withSelection } from "../../options/options.ts";
-import { isTla } from "../../options/tla-files.ts";
+} from "../../check/minimal-faults/minimal-faults.ts";
+import { doubtError, judgedDoubts, policyFor, withJudgedDoubts } from "../../check/notes/conclude.ts";
+import { commandFor } from "../../check/options/check-words.ts";
+import { refuseInMode } from "../../check/options/combinations/refuse.ts";
+import {
+  type CheckedOptions,
+  checkOptions,
+  type RawOptions,
+  withSelection,
+} from "../../check/options/options.ts";
+import { isTla } from "../../check/options/tla-files.ts";
+import { checkTypes } from "../../check/types/check-types.ts";
+import { typeRequest } from "../../check/types/type-request.ts";
 import { textOfRun } from "../../report/formats/kinds.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import type { NoteFields } from "../../report/notes.ts";
@@ -33,8 +40,6 @@ import { typeDoubts } from "../../report/type-check.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { isAny } from "../../spec/faults/amounts.ts";
 import { isNameList, namesIn } from "../../spec/selection.ts";
-import { EXIT, UserError, wrongOption } from "../../system/errors.ts";
-import { interrupted, interruptible, stopHandlingInterrupts } from "../../system/interrupt.ts";
 import { failedRun, reportingFailure } from "./failed-reports.ts";
 import { writeAnalysis } from "./minimal-faults-reports.ts";
 import { type MinimalFaultsReport, minimalFaultsText } from "./minimal-faults-text.ts";
@@ -152,8 +157,8 @@ async function declaredProperties(
   limits: Budgets,
 ): Promise<(budgets: Budgets) => readonly DeclaredProperty[]> {
   const { secondsMax, properties } = checkOptions(raw, "command").search;
-  const thread = new SpecThread<typeof import("../../minimal-faults/declared-thread.ts")>(
-    new URL("../../minimal-faults/declared-thread.js", import.meta.url),
+  const thread = new SpecThread<typeof import("../../check/minimal-faults/declared-thread.ts")>(
+    new URL("../../check/minimal-faults/declared-thread.js", import.meta.url),
     { limits: preparingLimits(secondsMax) },
   );
   const declaredWith = (budgets: Budgets): Promise<ModelProperties> =>

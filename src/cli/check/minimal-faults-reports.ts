@@ -3,7 +3,13 @@
  * describe the decisive searches, each with its own parameters, so that its traces can be replayed.
  */
 
-import { inEnvironment, specFrom, type Target, writeReport, writeTexts } from "../../io/report-files.ts";
+import {
+  inEnvironment,
+  specFrom,
+  type Target,
+  writeReport,
+  writeTexts,
+} from "../../check/command-line/report-files.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import { REPORT_KINDS, reportFiles } from "../../report/formats/kinds.ts";
 import { bytesOf, SUMMARY_BYTES_MAX } from "../../report/formats/page-size.ts";
@@ -55,7 +61,7 @@ async function documentOf(kind: string, { text, json, searches }: Analysis): Pro
     case "junit":
       return (await import("../../report/formats/junit.ts")).junitDocument(searches, []);
     case "sarif": {
-      const { ciSarif } = await import("../../ci-gate/documents.ts");
+      const { ciSarif } = await import("../../changes/gate/documents.ts");
       const rows = searches.map((input) => ({ input }));
       return ciSarif(rows, first.run.file, first.category ?? `dscheck/${first.run.spec}/minimal-faults`)!;
     }

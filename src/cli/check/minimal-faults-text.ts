@@ -1,8 +1,8 @@
 /** The text of `--minimal-faults`: for each property, the smallest combinations of faults that violate it. */
 
-import type { Breaking, Budgets, MinimalFaults } from "../../minimal-faults/minimal-faults.ts";
+import { columns, hang, plural } from "../../base/text/layout.ts";
+import type { Breaking, Budgets, MinimalFaults } from "../../check/minimal-faults/minimal-faults.ts";
 import { assumedInWords } from "../../report/assumptions.ts";
-import { columns, hang, plural } from "../../report/layout.ts";
 import type { NoteFields } from "../../report/notes.ts";
 import { noteLines } from "../../report/text/notes-text.ts";
 import type { TextOptions } from "../../report/text/trace-text.ts";

@@ -1,9 +1,9 @@
 /** Turns `--property A,B` and `--skip-property A,B` into repeated options. Only the spec knows whether "A,B" is one name. */
 
-import type { Arguments } from "../../io/arguments.ts";
-import { commandOptions } from "../../io/raw-options.ts";
-import { UserError } from "../../system/errors.ts";
-import { commaList } from "../../util/comma-list.ts";
+import { commaList } from "../../base/comma-list.ts";
+import { UserError } from "../../base/errors.ts";
+import type { Arguments } from "../../check/command-line/arguments.ts";
+import { commandOptions } from "../../check/command-line/raw-options.ts";
 
 /** Loads the spec only if a value has a comma. */
 export async function withSingleProperties(given: Arguments): Promise<Arguments> {
@@ -26,14 +26,14 @@ export async function withSingleProperties(given: Arguments): Promise<Arguments>
 /** Returns no names if the spec or an option is wrong. The command then meets the same error, and writes its reports. */
 async function propertyNames(given: Arguments): Promise<readonly string[]> {
   // Every command loads this module, but few get here.
-  const { specPath } = await import("../../load/spec-path.ts");
-  const { SpecThread } = await import("../../load/spec-thread.ts");
-  const { preparingLimits } = await import("../../load/thread-limits.ts");
+  const { specPath } = await import("../../check/load/spec-path.ts");
+  const { SpecThread } = await import("../../check/load/spec-thread.ts");
+  const { preparingLimits } = await import("../../check/load/thread-limits.ts");
   try {
     const options = commandOptions(given);
     const path = specPath(given.specs.at(-1)!);
-    const thread = new SpecThread<typeof import("../../minimal-faults/declared-thread.ts")>(
-      new URL("../../minimal-faults/declared-thread.js", import.meta.url),
+    const thread = new SpecThread<typeof import("../../check/minimal-faults/declared-thread.ts")>(
+      new URL("../../check/minimal-faults/declared-thread.js", import.meta.url),
       { limits: preparingLimits(options.search.secondsMax) },
     );
     // The `--map` of `conform` is no refinement map.

@@ -4,12 +4,12 @@
  * limits and the number of workers come only from the command line.
  */
 
-import { type Arguments, parseArguments } from "../../io/arguments.ts";
-import { commandOptions } from "../../io/raw-options.ts";
-import { optionWords } from "../../options/option-words.ts";
-import { restoredFiles } from "../../options/tla-files.ts";
-import { checkpointIn } from "../../stored/checkpoints/checkpoints.ts";
-import { displayPath } from "../../system/paths.ts";
+import { displayPath } from "../../base/os/paths.ts";
+import { type Arguments, parseArguments } from "../../check/command-line/arguments.ts";
+import { commandOptions } from "../../check/command-line/raw-options.ts";
+import { optionWords } from "../../check/options/option-words.ts";
+import { restoredFiles } from "../../check/options/tla-files.ts";
+import { checkpointIn } from "../../check/stored-searches/checkpoints/checkpoints.ts";
 import { checkCommand } from "./check-command.ts";
 import { reportingFailure } from "./failed-reports.ts";
 

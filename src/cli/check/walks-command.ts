@@ -1,24 +1,24 @@
 /** `--simulate --walks N`: writes passing walks for tests in other languages, and then runs the simulation. */
 import { setTimeout as timeout } from "node:timers/promises";
+import { UserError, wrongOption } from "../../base/errors.ts";
+import { interrupted, interruptible } from "../../base/os/interrupt.ts";
+import { plural } from "../../base/text/layout.ts";
+import type { Arguments } from "../../check/command-line/arguments.ts";
+import { commandFeatures, commandOptions } from "../../check/command-line/raw-options.ts";
+import { reportTargets } from "../../check/command-line/report-files.ts";
+import { warn } from "../../check/command-line/terminal.ts";
+import { SpecThread } from "../../check/load/spec-thread.ts";
+import { LimitError } from "../../check/load/thread-limits.ts";
+import { refuseInMode } from "../../check/options/combinations/refuse.ts";
+import type { CheckedOptions } from "../../check/options/options.ts";
 import type { CommandHooks } from "../../check/run/check.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { secondsSince } from "../../check/run/whole-time.ts";
-import type { Arguments } from "../../io/arguments.ts";
-import { commandFeatures, commandOptions } from "../../io/raw-options.ts";
-import { reportTargets } from "../../io/report-files.ts";
-import { warn } from "../../io/terminal.ts";
-import { SpecThread } from "../../load/spec-thread.ts";
-import { LimitError } from "../../load/thread-limits.ts";
-import { refuseInMode } from "../../options/combinations/refuse.ts";
-import type { CheckedOptions } from "../../options/options.ts";
-import { plural } from "../../report/layout.ts";
-import { UserError, wrongOption } from "../../system/errors.ts";
-import { interrupted, interruptible } from "../../system/interrupt.ts";
-import type { Missed } from "../../trace-tests/api.ts";
-import type { WalkTarget, WrittenWalks } from "../../trace-tests/generate/walk-files.ts";
-import type { TraceRequest } from "../../trace-tests/transferred.ts";
-import { CALL_SECONDS_MAX, walkCountOf, walkFile } from "../../trace-tests/walk-settings.ts";
-import { WalkTally } from "../../trace-tests/walk-tally.ts";
+import type { Missed } from "../../real-code/trace-tests/api.ts";
+import type { WalkTarget, WrittenWalks } from "../../real-code/trace-tests/generate/walk-files.ts";
+import type { TraceRequest } from "../../real-code/trace-tests/transferred.ts";
+import { CALL_SECONDS_MAX, walkCountOf, walkFile } from "../../real-code/trace-tests/walk-settings.ts";
+import { WalkTally } from "../../real-code/trace-tests/walk-tally.ts";
 import { reportingFailure } from "./failed-reports.ts";
 
 const PROGRESS_MS = 10_000;
@@ -83,8 +83,8 @@ async function writeInThread(
 ): Promise<WrittenWalks> {
   const { options } = request;
   const { memoryBytesMax } = options.search;
-  const thread = new SpecThread<typeof import("../../trace-tests/generate/walk-files.ts")>(
-    new URL("../../trace-tests/generate/walk-files.js", import.meta.url),
+  const thread = new SpecThread<typeof import("../../real-code/trace-tests/generate/walk-files.ts")>(
+    new URL("../../real-code/trace-tests/generate/walk-files.js", import.meta.url),
     { limits: { secondsMax: sharedSeconds(options), memoryBytesMax, callSecondsMax: CALL_SECONDS_MAX } },
   );
   const tally = new WalkTally();

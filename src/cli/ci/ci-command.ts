@@ -1,7 +1,12 @@
 /** `dscheck ci`: runs the checks of a configuration as a gate for changes. */
 
-import { type Base, baseOfEnvironment, readBase } from "../../ci-gate/base-revision.ts";
-import { cacheDirectory } from "../../ci-gate/cache-directory.ts";
+import { EXIT, UserError, wrongOption } from "../../base/errors.ts";
+import { cached } from "../../base/maps.ts";
+import { interrupted, interruptible, stopHandlingInterrupts } from "../../base/os/interrupt.ts";
+import { displayPath, realPath } from "../../base/os/paths.ts";
+import { hang, plural } from "../../base/text/layout.ts";
+import { type Base, baseOfEnvironment, readBase } from "../../changes/gate/base-revision.ts";
+import { cacheDirectory } from "../../changes/gate/cache-directory.ts";
 import {
   branchWarnings,
   type ChangeReport,
@@ -10,43 +15,38 @@ import {
   judgedLines,
   labelInWords,
   weakerText,
-} from "../../ci-gate/change/change-text.ts";
-import { gateChangeOf, judgeChange, openingOf, recordingBranches } from "../../ci-gate/change/review.ts";
-import { type WeakerRule, weakerRuleOf } from "../../ci-gate/change/weaker-rule.ts";
-import { CiCheckpoints } from "../../ci-gate/checkpoints.ts";
-import { withNoteFlags } from "../../ci-gate/doubts.ts";
-import { rowWithNextSteps } from "../../ci-gate/failure/next-steps.ts";
-import { boundedCheck } from "../../ci-gate/fallback/bounded-check.ts";
-import { runGate } from "../../ci-gate/gate-run.ts";
-import { type CiRow, ciEnd, ciReport, ciRowLines } from "../../ci-gate/gate-text.ts";
-import { configFile, type LoadedConfig, readConfig } from "../../ci-gate/load-config.ts";
-import { footnoteLines } from "../../ci-gate/log/footnotes.ts";
-import { progressOf } from "../../ci-gate/log/progress.ts";
-import { nameColumnsOf } from "../../ci-gate/log/table.ts";
-import type { CiCheck } from "../../ci-gate/recorded-check.ts";
-import { clearReports, isOnGithub, reportToGithub, writeReports } from "../../ci-gate/reports.ts";
-import { resultCache } from "../../ci-gate/result-cache.ts";
-import { type CiOptions, type LookedUp, lookUp } from "../../ci-gate/run-check.ts";
-import { walkFlagsOf, withWalkFlags } from "../../ci-gate/simulation.ts";
-import { withSizes } from "../../ci-gate/sizes/sizes.ts";
-import { ciTypes } from "../../ci-gate/type-checks.ts";
-import { uncoveredIn, uncoveredText } from "../../ci-gate/uncovered.ts";
-import type { Arguments } from "../../io/arguments.ts";
-import { repositoryRoot } from "../../io/git.ts";
-import { givenWords, rawOptions, resources } from "../../io/raw-options.ts";
-import { documentText, paint, print, printOn, warn, width } from "../../io/terminal.ts";
-import { SpecThread } from "../../load/spec-thread.ts";
-import { checkOptions } from "../../options/options.ts";
+} from "../../changes/gate/change/change-text.ts";
+import { gateChangeOf, judgeChange, openingOf, recordingBranches } from "../../changes/gate/change/review.ts";
+import { type WeakerRule, weakerRuleOf } from "../../changes/gate/change/weaker-rule.ts";
+import { CiCheckpoints } from "../../changes/gate/checkpoints.ts";
+import { withNoteFlags } from "../../changes/gate/doubts.ts";
+import { rowWithNextSteps } from "../../changes/gate/failure/next-steps.ts";
+import { boundedCheck } from "../../changes/gate/fallback/bounded-check.ts";
+import { runGate } from "../../changes/gate/gate-run.ts";
+import { type CiRow, ciEnd, ciReport, ciRowLines } from "../../changes/gate/gate-text.ts";
+import { configFile, type LoadedConfig, readConfig } from "../../changes/gate/load-config.ts";
+import { footnoteLines } from "../../changes/gate/log/footnotes.ts";
+import { progressOf } from "../../changes/gate/log/progress.ts";
+import { nameColumnsOf } from "../../changes/gate/log/table.ts";
+import type { CiCheck } from "../../changes/gate/recorded-check.ts";
+import { clearReports, isOnGithub, reportToGithub, writeReports } from "../../changes/gate/reports.ts";
+import { resultCache } from "../../changes/gate/result-cache.ts";
+import { type CiOptions, type LookedUp, lookUp } from "../../changes/gate/run-check.ts";
+import { walkFlagsOf, withWalkFlags } from "../../changes/gate/simulation.ts";
+import { withSizes } from "../../changes/gate/sizes/sizes.ts";
+import { ciTypes } from "../../changes/gate/type-checks.ts";
+import { uncoveredIn, uncoveredText } from "../../changes/gate/uncovered.ts";
+import { repositoryRoot } from "../../changes/revisions/git.ts";
+import type { Arguments } from "../../check/command-line/arguments.ts";
+import { givenWords, rawOptions, resources } from "../../check/command-line/raw-options.ts";
+import { documentText, paint, print, printOn, warn, width } from "../../check/command-line/terminal.ts";
+import { SpecThread } from "../../check/load/spec-thread.ts";
+import { checkOptions } from "../../check/options/options.ts";
 import { annotation } from "../../report/formats/github.ts";
-import { hang, plural } from "../../report/layout.ts";
 import type { ProgressLine } from "../../report/progress/progress.ts";
 import type { SourceRoot } from "../../report/source-root.ts";
 import { paintFor } from "../../report/text/style.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
-import { EXIT, UserError, wrongOption } from "../../system/errors.ts";
-import { interrupted, interruptible, stopHandlingInterrupts } from "../../system/interrupt.ts";
-import { displayPath, realPath } from "../../system/paths.ts";
-import { cached } from "../../util/maps.ts";
 
 export async function ciCommand(given: Arguments, json: boolean): Promise<number> {
   try {

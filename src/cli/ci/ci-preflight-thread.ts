@@ -1,14 +1,14 @@
 /** The thread program of `refuseWrong` in ci-command.ts: returns the checks whose options do not fit their spec. */
 
-import { checkAllowances } from "../../ci-gate/coverage/coverage.ts";
-import type { CiCheck } from "../../ci-gate/recorded-check.ts";
-import { optionsOf } from "../../ci-gate/recorded-check.ts";
-import { type LoadedFile, loadSpec } from "../../load/load-spec.ts";
-import { allowingReduce } from "../../options/implied-reduce.ts";
-import { checkOptions } from "../../options/options.ts";
-import { checkAgainstModel, givenParameters, needsReduce } from "../../options/options-for-spec.ts";
-import { EXIT, wrongOption } from "../../system/errors.ts";
-import { exitCodeOfError } from "../../system/exit-code.ts";
+import { EXIT, wrongOption } from "../../base/errors.ts";
+import { checkAllowances } from "../../changes/gate/coverage/coverage.ts";
+import type { CiCheck } from "../../changes/gate/recorded-check.ts";
+import { optionsOf } from "../../changes/gate/recorded-check.ts";
+import { exitCodeOfError } from "../../check/errors/exit-code.ts";
+import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
+import { allowingReduce } from "../../check/options/implied-reduce.ts";
+import { checkOptions } from "../../check/options/options.ts";
+import { checkAgainstModel, givenParameters, needsReduce } from "../../check/options/options-for-spec.ts";
 
 /** Returns each wrong check with its message. */
 export async function wrongOf(checks: readonly CiCheck[]): Promise<[CiCheck, string][]> {

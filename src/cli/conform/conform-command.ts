@@ -1,15 +1,15 @@
 /** `dscheck conform`: checks logs of a real system against a spec, several logs in parallel. */
 
 import { resolve } from "node:path";
-import { policyFor, withNotes } from "../../check/notes/conclude.ts";
-import { NoteLog } from "../../check/notes/note-log.ts";
-import { reportConditions } from "../../conform/logs/conditions.ts";
-import type { JudgedLog } from "../../conform/logs/conform-thread.ts";
-import { STANDARD_INPUT } from "../../conform/logs/json-lines.ts";
-import type { Setup, SubjectInfo } from "../../conform/logs/subject.ts";
-import { hasContent } from "../../files/outputs.ts";
-import type { Arguments } from "../../io/arguments.ts";
-import { commandOptions, givenWords } from "../../io/raw-options.ts";
+import { EXIT, UserError, wrongOption } from "../../base/errors.ts";
+import { hasContent } from "../../base/files/outputs.ts";
+import { interruptible, stopHandlingInterrupts } from "../../base/os/interrupt.ts";
+import { displayPath } from "../../base/os/paths.ts";
+import { shellCommand } from "../../base/os/shell.ts";
+import { statOfInput } from "../../base/os/stat.ts";
+import { TIMER_MS_MAX } from "../../base/os/timers.ts";
+import type { Arguments } from "../../check/command-line/arguments.ts";
+import { commandOptions, givenWords } from "../../check/command-line/raw-options.ts";
 import {
   categoryOfEnvironment,
   expectKinds,
@@ -18,21 +18,21 @@ import {
   type Target,
   writeReport,
   writeTexts,
-} from "../../io/report-files.ts";
-import { jsonText, paint, print, warn, width } from "../../io/terminal.ts";
-import { bundle, bundleData } from "../../load/bundle.ts";
-import { specPath } from "../../load/spec-path.ts";
-import { type OnNote, SpecThread } from "../../load/spec-thread.ts";
-import { preparingLimits } from "../../load/thread-limits.ts";
-import { LIMITED_REPORTS } from "../../options/option-table.ts";
-import { refuseTla } from "../../options/tla-files.ts";
+} from "../../check/command-line/report-files.ts";
+import { jsonText, paint, print, warn, width } from "../../check/command-line/terminal.ts";
+import { bundle, bundleData } from "../../check/load/bundle.ts";
+import { specPath } from "../../check/load/spec-path.ts";
+import { type OnNote, SpecThread } from "../../check/load/spec-thread.ts";
+import { preparingLimits } from "../../check/load/thread-limits.ts";
+import { policyFor, withNotes } from "../../check/notes/conclude.ts";
+import { NoteLog } from "../../check/notes/note-log.ts";
+import { LIMITED_REPORTS } from "../../check/options/option-table.ts";
+import { refuseTla } from "../../check/options/tla-files.ts";
+import { reportConditions } from "../../real-code/conform/logs/conditions.ts";
+import type { JudgedLog } from "../../real-code/conform/logs/conform-thread.ts";
+import { STANDARD_INPUT } from "../../real-code/conform/logs/json-lines.ts";
+import type { Setup, SubjectInfo } from "../../real-code/conform/logs/subject.ts";
 import { notesText } from "../../report/text/notes-text.ts";
-import { EXIT, UserError, wrongOption } from "../../system/errors.ts";
-import { interruptible, stopHandlingInterrupts } from "../../system/interrupt.ts";
-import { displayPath } from "../../system/paths.ts";
-import { shellCommand } from "../../system/shell.ts";
-import { statOfInput } from "../../system/stat.ts";
-import { TIMER_MS_MAX } from "../../system/timers.ts";
 import { FORMATS, type FormatInput } from "./conform-formats.ts";
 import { conformReport } from "./conform-report.ts";
 import { conformText } from "./conform-text.ts";
@@ -153,8 +153,8 @@ async function judgeAll(
   const threads = Array.from(
     { length: Math.min(workers, logs.length) },
     () =>
-      new SpecThread<typeof import("../../conform/logs/conform-thread.ts")>(
-        new URL("../../conform/logs/conform-thread.js", import.meta.url),
+      new SpecThread<typeof import("../../real-code/conform/logs/conform-thread.ts")>(
+        new URL("../../real-code/conform/logs/conform-thread.js", import.meta.url),
         {
           onNote,
           limits: preparingLimits(secondsMax),

@@ -1,19 +1,19 @@
 /** The formats of `dscheck conform --report`. Findings are located at lines of the logs, and notes in the spec. */
 
-import { stepLabel } from "../../conform/logs/prefix-trace.ts";
-import type { LogPlace, LogResult } from "../../conform/result.ts";
-import { jsonText } from "../../io/terminal.ts";
+import { printable } from "../../base/text/printable.ts";
+import { jsonText } from "../../check/command-line/terminal.ts";
+import type { ReadValue, TraceStep } from "../../engine/step/trace.ts";
+import { stepLabel } from "../../real-code/conform/logs/prefix-trace.ts";
+import type { LogPlace, LogResult } from "../../real-code/conform/result.ts";
 import { annotationLine } from "../../report/formats/github.ts";
 import { snapshotPage } from "../../report/formats/html.ts";
 import { SARIF_SCHEMA } from "../../report/formats/sarif.ts";
 import { type NoteFields, notesWithFailure } from "../../report/notes.ts";
 import { leadOf } from "../../report/outcome.ts";
-import { printable } from "../../report/printable.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { repositoryPath, type SourceRoot, uriOf } from "../../report/source-root.ts";
 import { noteSummary } from "../../report/text/summary.ts";
-import type { ReadValue, TraceStep } from "../../step/trace.ts";
-import type { ShownTrace } from "../../viewer/source.ts";
+import type { ShownTrace } from "../../viewer/app/source.ts";
 import type { ConformReport } from "./conform-report.ts";
 import { summaryOf } from "./conform-text.ts";
 import { type Finding, findingsOf, sentencesOf } from "./findings.ts";

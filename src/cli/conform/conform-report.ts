@@ -1,7 +1,7 @@
 /** The JSON document of `dscheck conform`, with the results of all logs. */
 
-import type { SubjectInfo } from "../../conform/logs/subject.ts";
-import type { LogResult } from "../../conform/result.ts";
+import type { SubjectInfo } from "../../real-code/conform/logs/subject.ts";
+import type { LogResult } from "../../real-code/conform/result.ts";
 import { SCHEMA_VERSION } from "../../report/formats/json.ts";
 
 export type ConformReport = ReturnType<typeof conformReport>;

@@ -1,7 +1,8 @@
 /** Formats the result of `dscheck conform` for a terminal. */
-import type { LogResult } from "../../conform/result.ts";
-import { duration, grouped, hang, plural } from "../../report/layout.ts";
-import { inLine, logLine, unlikeCommand } from "../../report/printable.ts";
+
+import { duration, grouped, hang, plural } from "../../base/text/layout.ts";
+import { inLine, logLine, unlikeCommand } from "../../base/text/printable.ts";
+import type { LogResult } from "../../real-code/conform/result.ts";
 import type { Paint } from "../../report/text/style.ts";
 import { type ConformReport, VERDICTS } from "./conform-report.ts";
 import { findingsOf } from "./findings.ts";

@@ -1,4 +1,7 @@
 /** Describes the problems of a log in words, for the terminal, SARIF, annotations and the viewer. */
+
+import { grouped, plural } from "../../base/text/layout.ts";
+import type { Itf, Place } from "../../engine/step/trace.ts";
 import type {
   BrokenProperty,
   LogPlace,
@@ -7,10 +10,8 @@ import type {
   SpecValue,
   StepAt,
   WrongValue,
-} from "../../conform/result.ts";
+} from "../../real-code/conform/result.ts";
 import { format } from "../../report/itf.ts";
-import { grouped, plural } from "../../report/layout.ts";
-import type { Itf, Place } from "../../step/trace.ts";
 
 type Row = readonly [label: string, text: string];
 

@@ -1,8 +1,8 @@
 /** Expands `*` and `?` in the names of logs, because Windows shells leave that to the program. */
 import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { namesIn } from "../../io/files.ts";
-import { slashed } from "../../system/paths.ts";
+import { slashed } from "../../base/os/paths.ts";
+import { namesIn } from "../../check/command-line/files.ts";
 
 /** Returns the sorted files that match `word`, or `word` itself if it names a file or matches nothing. */
 export function expandWildcards(word: string): string[] {

@@ -1,11 +1,11 @@
 /** `dscheck describe`: prints the declarations of a spec. */
 
-import type { Arguments } from "../../io/arguments.ts";
-import { commandOptions } from "../../io/raw-options.ts";
-import { jsonText, paint, print, width } from "../../io/terminal.ts";
-import { SpecThread } from "../../load/spec-thread.ts";
-import { EXIT } from "../../system/errors.ts";
-import { interruptible, stopHandlingInterrupts } from "../../system/interrupt.ts";
+import { EXIT } from "../../base/errors.ts";
+import { interruptible, stopHandlingInterrupts } from "../../base/os/interrupt.ts";
+import type { Arguments } from "../../check/command-line/arguments.ts";
+import { commandOptions } from "../../check/command-line/raw-options.ts";
+import { jsonText, paint, print, width } from "../../check/command-line/terminal.ts";
+import { SpecThread } from "../../check/load/spec-thread.ts";
 import { describeText } from "./describe-text.ts";
 
 export async function describeCommand(given: Arguments, json: boolean): Promise<number> {

@@ -1,10 +1,11 @@
 /** Formats the declarations of a spec as text. */
-import { optionWords } from "../../options/option-words.ts";
-import { columns, hang, hangProse, unbroken } from "../../report/layout.ts";
-import { logLine } from "../../report/printable.ts";
+
+import { groups } from "../../base/maps.ts";
+import { columns, hang, hangProse, unbroken } from "../../base/text/layout.ts";
+import { logLine } from "../../base/text/printable.ts";
+import { optionWords } from "../../check/options/option-words.ts";
 import type { Paint } from "../../report/text/style.ts";
 import type { GuessedNetwork } from "../../spec/front-end/guesses.ts";
-import { groups } from "../../util/maps.ts";
 import type { Description } from "./describe.ts";
 import type { VariantRule } from "./variant-rules.ts";
 

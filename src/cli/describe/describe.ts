@@ -1,12 +1,18 @@
 /** The thread program of `dscheck describe`: loads a spec and returns its declarations as data. */
 
+import { EXIT, UserError } from "../../base/errors.ts";
+import { packageVersion } from "../../base/os/version.ts";
+import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
+import { sourcePlace } from "../../check/load/source-map.ts";
+import {
+  declaredChecksOf,
+  expectFaultsNotTolerated,
+  optionsOfEntry,
+} from "../../check/options/declared-checks.ts";
+import { allowingReduce } from "../../check/options/implied-reduce.ts";
+import { type CheckedOptions, checkOptions } from "../../check/options/options.ts";
+import { checkAgainstModel, givenParameters } from "../../check/options/options-for-spec.ts";
 import { byName, declaredBy } from "../../check/prepare/model-info.ts";
-import { type LoadedFile, loadSpec } from "../../load/load-spec.ts";
-import { sourcePlace } from "../../load/source-map.ts";
-import { declaredChecksOf, expectFaultsNotTolerated, optionsOfEntry } from "../../options/declared-checks.ts";
-import { allowingReduce } from "../../options/implied-reduce.ts";
-import { type CheckedOptions, checkOptions } from "../../options/options.ts";
-import { checkAgainstModel, givenParameters } from "../../options/options-for-spec.ts";
 import type { SpecCheck } from "../../spec/checks.ts";
 import { asAmount } from "../../spec/faults/amounts.ts";
 import { STANDARD_FAULTS } from "../../spec/faults/index.ts";
@@ -14,8 +20,6 @@ import type { Guesses } from "../../spec/front-end/guesses.ts";
 import type { Binding } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
-import { EXIT, UserError } from "../../system/errors.ts";
-import { packageVersion } from "../../system/version.ts";
 import { caveatsOf, packagedInputs, rulesOf } from "./packaged-protocols.ts";
 import type { VariantRule } from "./variant-rules.ts";
 

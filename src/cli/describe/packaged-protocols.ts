@@ -1,10 +1,10 @@
 /** Adds the facts about the packaged Raft and Zab that their models do not declare. */
 import { readdirSync, realpathSync } from "node:fs";
 import { relative } from "node:path";
-import type { LoadedFile } from "../../load/load-spec.ts";
-import { wrongOption } from "../../system/errors.ts";
-import { inSpecs, isPackaged } from "../../system/packaged.ts";
-import { slashed } from "../../system/paths.ts";
+import { wrongOption } from "../../base/errors.ts";
+import { inSpecs, isPackaged } from "../../base/os/packaged.ts";
+import { slashed } from "../../base/os/paths.ts";
+import type { LoadedFile } from "../../check/load/load-spec.ts";
 import type { VariantRule } from "./variant-rules.ts";
 
 const RAFT_RULES = "raft/protocol.ts";

@@ -1,7 +1,7 @@
 /** Reads the rules that a variant of Raft or Zab can replace. Their types and comments exist only in the packaged sources. */
 import { readFileSync } from "node:fs";
-import { parse } from "../../load/typescript-syntax.ts";
-import { inSpecs } from "../../system/packaged.ts";
+import { inSpecs } from "../../base/os/packaged.ts";
+import { parse } from "../../check/load/typescript-syntax.ts";
 
 /** A rule, or a key of a variant's `change`. */
 export interface VariantRule {

@@ -1,5 +1,6 @@
 /** Formats the result of `dscheck diff`. Differences come first, and the verdict last. Everything unchanged takes one line. */
 
+import { columns, duration, grouped, hang, plural } from "../../base/text/layout.ts";
 import type {
   ActionChange,
   BoundChange,
@@ -8,19 +9,18 @@ import type {
   ParameterChange,
   PropertyChange,
   VersionInput,
-} from "../../diff/behaviour-diff.ts";
-import type { CodeChanges } from "../../diff/declared-texts.ts";
+} from "../../changes/diff/behaviour-diff.ts";
+import type { CodeChanges } from "../../changes/diff/declared-texts.ts";
+import type { TraceStep } from "../../engine/step/trace.ts";
 import { scenarioOf } from "../../report/claim.ts";
 import { type Conclusion, conclusionOf } from "../../report/conclusion.ts";
 import { cutPage, SUMMARY_BYTES_MAX } from "../../report/formats/page-size.ts";
-import { columns, duration, grouped, hang, plural } from "../../report/layout.ts";
 import { notesWithFailure } from "../../report/notes.ts";
 import { noteLines } from "../../report/text/notes-text.ts";
 import type { Paint } from "../../report/text/style.ts";
 import { paintFor } from "../../report/text/style.ts";
 import { violationLines } from "../../report/text/trace-text.ts";
 import type { PropertyVerdict } from "../../search/result.ts";
-import type { TraceStep } from "../../step/trace.ts";
 
 /** If one version cannot take a step, the text lists at most this many steps that it can take instead. */
 const INSTEAD_MAX = 8;

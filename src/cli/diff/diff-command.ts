@@ -1,34 +1,34 @@
 /** `dscheck diff`: compares the verdicts and behaviours of two versions of a spec. */
 
 import { setImmediate } from "node:timers/promises";
-import { policyFor, withNotes } from "../../check/notes/conclude.ts";
+import { EXIT, UserError, wrongOption } from "../../base/errors.ts";
+import { interrupted, interruptible, stopHandlingInterrupts } from "../../base/os/interrupt.ts";
+import { displayPath } from "../../base/os/paths.ts";
+import { removeDirectory, temporaryDirectory } from "../../base/os/temporary-directory.ts";
 import {
   type DiffInput,
   type DiffReport,
   type DirectionInput,
   diffReport,
-} from "../../diff/behaviour-diff.ts";
-import { sizeOf, type TransitionSystem, withCommonLabels } from "../../diff/behaviours.ts";
-import { codeChanges } from "../../diff/declared-texts.ts";
-import { checkVersions } from "../../diff/diff-checks.ts";
-import { type VersionSource, type VersionThread, versionThread } from "../../diff/diff-version.ts";
-import { type Inclusion, inclusionInParts } from "../../diff/inclusion.ts";
-import type { Observation } from "../../diff/observation.ts";
-import type { Arguments } from "../../io/arguments.ts";
-import { notePolicyIn, resources } from "../../io/raw-options.ts";
-import { expectKinds, reportTargets, writeTexts } from "../../io/report-files.ts";
-import { specAtRevision } from "../../io/revision/old-spec.ts";
-import { jsonText, paint, print, width } from "../../io/terminal.ts";
-import { specPath } from "../../load/spec-path.ts";
-import { LIMITED_REPORTS } from "../../options/option-table.ts";
-import { refuseTla } from "../../options/tla-files.ts";
+} from "../../changes/diff/behaviour-diff.ts";
+import { sizeOf, type TransitionSystem, withCommonLabels } from "../../changes/diff/behaviours.ts";
+import { codeChanges } from "../../changes/diff/declared-texts.ts";
+import { checkVersions } from "../../changes/diff/diff-checks.ts";
+import { type VersionSource, type VersionThread, versionThread } from "../../changes/diff/diff-version.ts";
+import { type Inclusion, inclusionInParts } from "../../changes/diff/inclusion.ts";
+import type { Observation } from "../../changes/diff/observation.ts";
+import { specAtRevision } from "../../changes/revisions/old-spec.ts";
+import type { Arguments } from "../../check/command-line/arguments.ts";
+import { notePolicyIn, resources } from "../../check/command-line/raw-options.ts";
+import { expectKinds, reportTargets, writeTexts } from "../../check/command-line/report-files.ts";
+import { jsonText, paint, print, width } from "../../check/command-line/terminal.ts";
+import { specPath } from "../../check/load/spec-path.ts";
+import { policyFor, withNotes } from "../../check/notes/conclude.ts";
+import { LIMITED_REPORTS } from "../../check/options/option-table.ts";
+import { refuseTla } from "../../check/options/tla-files.ts";
 import { paintFor } from "../../report/text/style.ts";
 import { wholeNumber } from "../../spec/numbers.ts";
 import { SHORTCUTS_OFF } from "../../spec/shortcuts/switch.ts";
-import { EXIT, UserError, wrongOption } from "../../system/errors.ts";
-import { interrupted, interruptible, stopHandlingInterrupts } from "../../system/interrupt.ts";
-import { displayPath } from "../../system/paths.ts";
-import { removeDirectory, temporaryDirectory } from "../../system/temporary-directory.ts";
 import { behaviourDiffMarkdown, behaviourDiffText } from "./behaviour-diff-text.ts";
 import { type DeclaringSide, givenTexts, parameterChanges, sidesParameters } from "./diff-parameters.ts";
 import { checkObservation, checkSeen, parseObservation } from "./observe-option.ts";

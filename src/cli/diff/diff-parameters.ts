@@ -5,17 +5,17 @@
  * bounds. The report lists the defaults that differ.
  */
 
-import type { ParameterChange } from "../../diff/behaviour-diff.ts";
-import type { CheckedVersion, Side } from "../../diff/diff-version.ts";
-import type { GivenParameters } from "../../diff/diff-worker.ts";
-import { changedPairs } from "../../diff/paired.ts";
-import type { Arguments } from "../../io/arguments.ts";
-import { withValues } from "../../options/changes.ts";
-import type { GivenParameter } from "../../options/option-table.ts";
+import { commaList } from "../../base/comma-list.ts";
+import { wrongOption } from "../../base/errors.ts";
+import type { ParameterChange } from "../../changes/diff/behaviour-diff.ts";
+import type { CheckedVersion, Side } from "../../changes/diff/diff-version.ts";
+import type { GivenParameters } from "../../changes/diff/diff-worker.ts";
+import { changedPairs } from "../../changes/diff/paired.ts";
+import type { Arguments } from "../../check/command-line/arguments.ts";
+import { withValues } from "../../check/options/changes.ts";
+import type { GivenParameter } from "../../check/options/option-table.ts";
 import { asAmount } from "../../spec/faults/amounts.ts";
 import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
-import { wrongOption } from "../../system/errors.ts";
-import { commaList } from "../../util/comma-list.ts";
 
 export interface DeclaringSide {
   readonly side: Side;

@@ -9,12 +9,12 @@
  *   ends                             how a behaviour ends: in a final state, in a deadlock, or at a bound
  */
 
-import { isComplete } from "../../diff/behaviours.ts";
-import type { ExploredVersion } from "../../diff/diff-worker.ts";
-import type { Observation } from "../../diff/observation.ts";
+import { wrongOption } from "../../base/errors.ts";
+import { isComplete } from "../../changes/diff/behaviours.ts";
+import type { ExploredVersion } from "../../changes/diff/diff-worker.ts";
+import type { Observation } from "../../changes/diff/observation.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
-import { wrongOption } from "../../system/errors.ts";
 
 const ITEMS = ["actions", "action:", "variable:", "messages", "sent", "received", "ends"];
 

@@ -3,15 +3,15 @@
  * errors during the exploration are shown on the page.
  */
 import { isIP } from "node:net";
+import { EXIT } from "../../base/errors.ts";
+import { interrupted, interruptible } from "../../base/os/interrupt.ts";
+import type { Arguments } from "../../check/command-line/arguments.ts";
+import { portOf } from "../../check/command-line/port.ts";
+import { rawOptions } from "../../check/command-line/raw-options.ts";
+import { documentText, print } from "../../check/command-line/terminal.ts";
+import { SpecThread } from "../../check/load/spec-thread.ts";
 import { NoteLog } from "../../check/notes/note-log.ts";
-import type { Arguments } from "../../io/arguments.ts";
-import { portOf } from "../../io/port.ts";
-import { rawOptions } from "../../io/raw-options.ts";
-import { documentText, print } from "../../io/terminal.ts";
-import { SpecThread } from "../../load/spec-thread.ts";
-import { checkOptions } from "../../options/options.ts";
-import { EXIT } from "../../system/errors.ts";
-import { interrupted, interruptible } from "../../system/interrupt.ts";
+import { checkOptions } from "../../check/options/options.ts";
 
 /** The default limits of the background search for violations. They are low because the user waits for it. */
 const STATES_MAX = 2_000_000;

@@ -1,28 +1,28 @@
 /** Loads a spec for `explore` and `repl`, with its session, its background search and the export of scenarios. */
 
 import { resolve } from "node:path";
+import { wrongOption } from "../../base/errors.ts";
+import { shellCommand } from "../../base/os/shell.ts";
+import { loadSpec } from "../../check/load/load-spec.ts";
+import { declaredInSource, sourcePlace } from "../../check/load/source-map.ts";
+import { optionWords, parameterWords } from "../../check/options/option-words.ts";
+import type { CheckedOptions } from "../../check/options/options.ts";
+import { givenParameters } from "../../check/options/options-for-spec.ts";
 import { runInfo } from "../../check/prepare/model-info.ts";
 import { parametersForSteps, type RecordedScenario } from "../../check/replay/former-model.ts";
 import { muted } from "../../check/replay/scenario-model.ts";
-import { type Link, type Path, parseLink } from "../../explore/api.ts";
-import { backgroundSearch } from "../../explore/background-search.ts";
-import type { LiveModel } from "../../explore/server.ts";
-import { Session } from "../../explore/session.ts";
-import { loadSpec } from "../../load/load-spec.ts";
-import { declaredInSource, sourcePlace } from "../../load/source-map.ts";
-import { optionWords, parameterWords } from "../../options/option-words.ts";
-import type { CheckedOptions } from "../../options/options.ts";
-import { givenParameters } from "../../options/options-for-spec.ts";
+import { withModelOf } from "../../check/stored-searches/upgrade/former-model.ts";
+import { withNeededMessages } from "../../engine/step/ignore-off.ts";
 import { scenarioOf } from "../../report/claim.ts";
 import { useNotation } from "../../report/notation.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { IgnoreOff } from "../../spec/state/ignoring.ts";
-import { withNeededMessages } from "../../step/ignore-off.ts";
-import { withModelOf } from "../../stored/upgrade/former-model.ts";
-import { wrongOption } from "../../system/errors.ts";
-import { shellCommand } from "../../system/shell.ts";
+import { type Link, type Path, parseLink } from "../../viewer/explore/api.ts";
+import { backgroundSearch } from "../../viewer/explore/background-search.ts";
+import type { LiveModel } from "../../viewer/explore/server.ts";
+import { Session } from "../../viewer/explore/session.ts";
 import { changeTest } from "../watch/watch-files.ts";
 
 export interface LoadedModel extends LiveModel {

@@ -1,11 +1,11 @@
 /** The thread program of `dscheck explore`. It runs the spec's functions and serves the page until the thread ends. */
 
-import { linkText } from "../../explore/api.ts";
-import { type LiveModel, serve } from "../../explore/server.ts";
-import type { CheckedOptions } from "../../options/options.ts";
+import { EXIT, UserError, wrongOption } from "../../base/errors.ts";
+import { specScope } from "../../base/spec-scope.ts";
+import type { CheckedOptions } from "../../check/options/options.ts";
 import { viewerPage } from "../../report/formats/html.ts";
-import { EXIT, UserError, wrongOption } from "../../system/errors.ts";
-import { specScope } from "../../util/spec-scope.ts";
+import { linkText } from "../../viewer/explore/api.ts";
+import { type LiveModel, serve } from "../../viewer/explore/server.ts";
 import { linkedPath, loadLiveModel } from "./explore-model.ts";
 
 // The server runs until the thread ends.

@@ -1,5 +1,5 @@
 /** The examples of the help. */
-import type { Command } from "../../options/option-table.ts";
+import type { Command } from "../../check/options/option-table.ts";
 
 /** The arguments and the purpose of each example of the overview. */
 export const FIRST_EXAMPLES: readonly (readonly [string, string])[] = [

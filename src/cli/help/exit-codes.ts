@@ -1,7 +1,7 @@
 /** The exit codes that the help lists for each command. */
 
-import type { Command } from "../../options/option-table.ts";
-import { EXIT } from "../../system/errors.ts";
+import { EXIT } from "../../base/errors.ts";
+import type { Command } from "../../check/options/option-table.ts";
 
 type Codes = readonly (readonly [code: string, meaning: string])[];
 

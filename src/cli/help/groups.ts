@@ -1,5 +1,5 @@
 /** The headings of the help. A test requires that each command and each option stands under exactly one. */
-import type { Command } from "../../options/option-table.ts";
+import type { Command } from "../../check/options/option-table.ts";
 
 /** The commands by task, each with a summary that fits on one line. */
 export const COMMAND_GROUPS: Readonly<Record<string, readonly (readonly [Command, string])[]>> = {

@@ -1,9 +1,9 @@
 /** Lays out the help. The text of each option is in the table of arguments.ts. */
 
-import { OPTIONS } from "../../io/arguments.ts";
-import { type Command, USAGES } from "../../options/option-table.ts";
-import { capital, columns, hang } from "../../report/layout.ts";
-import { documentPath } from "../../system/documents.ts";
+import { documentPath } from "../../base/os/documents.ts";
+import { capital, columns, hang } from "../../base/text/layout.ts";
+import { OPTIONS } from "../../check/command-line/arguments.ts";
+import { type Command, USAGES } from "../../check/options/option-table.ts";
 import { EXAMPLES, FIRST_EXAMPLES } from "./examples.ts";
 import { exitCodesOf } from "./exit-codes.ts";
 import { COMMAND_GROUPS, OPTION_GROUPS } from "./groups.ts";

@@ -6,13 +6,13 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { copyTree } from "../../files/scratch.ts";
-import { attempt } from "../../io/files.ts";
-import { repositoryRoot } from "../../io/git.ts";
+import { EXIT, oneLine, orElse, UserError } from "../../base/errors.ts";
+import { copyTree } from "../../base/files/scratch.ts";
+import { pathInside } from "../../base/os/paths.ts";
+import { removeDirectory, temporaryDirectory } from "../../base/os/temporary-directory.ts";
+import { repositoryRoot } from "../../changes/revisions/git.ts";
+import { attempt } from "../../check/command-line/files.ts";
 import { jsonMistake } from "../../report/json-mistake.ts";
-import { EXIT, oneLine, orElse, UserError } from "../../system/errors.ts";
-import { pathInside } from "../../system/paths.ts";
-import { removeDirectory, temporaryDirectory } from "../../system/temporary-directory.ts";
 import { runProgram } from "../run-program.ts";
 
 export interface Dependency {

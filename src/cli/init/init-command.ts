@@ -4,15 +4,15 @@
  */
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { basename, isAbsolute, join, posix, relative, resolve } from "node:path";
-import { createFile, makeDirectory } from "../../files/outputs.ts";
-import type { Arguments } from "../../io/arguments.ts";
-import { attempt } from "../../io/files.ts";
-import { git } from "../../io/git.ts";
-import { print, width } from "../../io/terminal.ts";
-import { columns } from "../../report/layout.ts";
-import { EXIT, wrongOption } from "../../system/errors.ts";
-import { realPath, slashed } from "../../system/paths.ts";
-import { shellWord } from "../../system/shell.ts";
+import { EXIT, wrongOption } from "../../base/errors.ts";
+import { createFile, makeDirectory } from "../../base/files/outputs.ts";
+import { realPath, slashed } from "../../base/os/paths.ts";
+import { shellWord } from "../../base/os/shell.ts";
+import { columns } from "../../base/text/layout.ts";
+import { git } from "../../changes/revisions/git.ts";
+import type { Arguments } from "../../check/command-line/arguments.ts";
+import { attempt } from "../../check/command-line/files.ts";
+import { print, width } from "../../check/command-line/terminal.ts";
 import { type Dependency, ownDependency, textsIn } from "./dependency.ts";
 import { type InitFile, initFiles, type Project } from "./init-files.ts";
 import { locationOf } from "./location.ts";

@@ -2,7 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { jsonText } from "../../io/terminal.ts";
+import { jsonText } from "../../check/command-line/terminal.ts";
 import { type Dependency, manifestMistake, packed, textsIn, wrongDependency } from "./dependency.ts";
 import type { Location } from "./location.ts";
 import { readmePath, readmeText } from "./readme.ts";

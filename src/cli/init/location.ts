@@ -1,9 +1,9 @@
 /** Finds the git repository and the package manager's workspace that contain a project. */
 import { existsSync } from "node:fs";
 import { join, posix } from "node:path";
-import { git, repositoryRoot } from "../../io/git.ts";
-import { yamlValue } from "../../io/yaml.ts";
-import { pathInside, realPath } from "../../system/paths.ts";
+import { pathInside, realPath } from "../../base/os/paths.ts";
+import { git, repositoryRoot } from "../../changes/revisions/git.ts";
+import { yamlValue } from "../../check/trace-files/yaml.ts";
 import { manifestIn, textsIn } from "./dependency.ts";
 import { MANAGERS, NPM, type PackageManager } from "./package-managers.ts";
 

@@ -1,5 +1,5 @@
 /** The commands and settings of npm, pnpm and Yarn. */
-import { shellWord } from "../../system/shell.ts";
+import { shellWord } from "../../base/os/shell.ts";
 
 export interface PackageManager {
   readonly name: string;

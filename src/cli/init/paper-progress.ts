@@ -3,7 +3,7 @@
  * action and no variable. Without them, a gate would pass a protocol that gets stuck: a timeout is always
  * enabled, so no state is a deadlock.
  */
-import { assert } from "../../util/assert.ts";
+import { assert } from "../../base/assert.ts";
 
 const PARAMETER = `    progress: flag({
       default: false,

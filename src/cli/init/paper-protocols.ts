@@ -8,7 +8,7 @@
  *
  * The reduced checks exclude deadlocks. A further search for these may not end, above all with a new feature.
  */
-import type { CheckConfig } from "../../ci-gate/config.ts";
+import type { CheckConfig } from "../../changes/gate/config.ts";
 import { PAXOS_PROGRESS, VR_PROGRESS } from "./paper-progress.ts";
 
 interface GateCheck extends Omit<CheckConfig, "spec"> {

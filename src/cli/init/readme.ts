@@ -1,9 +1,9 @@
 /** The README that `dscheck init` writes: what each check is for, and what to do after a change of the spec. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { isTla } from "../../options/tla-files.ts";
+import { posixWord } from "../../base/os/shell.ts";
+import { isTla } from "../../check/options/tla-files.ts";
 import { escaped } from "../../report/formats/markdown.ts";
-import { posixWord } from "../../system/shell.ts";
 import type { Start } from "./start.ts";
 import { WEAKER_LABEL } from "./workflow.ts";
 

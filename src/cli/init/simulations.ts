@@ -2,7 +2,7 @@
  * The simulation that ends the configuration of the lock service and of each pattern. An exhaustive check needs small
  * bounds, and many classic mistakes show only beyond them: with more nodes, larger budgets or a fault.
  */
-import type { CheckConfig } from "../../ci-gate/config.ts";
+import type { CheckConfig } from "../../changes/gate/config.ts";
 
 /** The values from which a simulation starts. `vary` raises them, but never switches a fault on. */
 export type Simulated = Pick<CheckConfig, "parameters" | "faults" | "properties">;

@@ -2,12 +2,12 @@
 
 import { readFileSync } from "node:fs";
 import { posix } from "node:path";
-import type { CheckConfig } from "../../ci-gate/config.ts";
-import { optionWords, parameterWords } from "../../options/option-words.ts";
+import { wrongOption } from "../../base/errors.ts";
+import { SPECS } from "../../base/os/packaged.ts";
+import type { CheckConfig } from "../../changes/gate/config.ts";
+import { optionWords, parameterWords } from "../../check/options/option-words.ts";
+import type { Itf } from "../../engine/step/trace.ts";
 import { literal } from "../../report/formats/literals.ts";
-import type { Itf } from "../../step/trace.ts";
-import { wrongOption } from "../../system/errors.ts";
-import { SPECS } from "../../system/packaged.ts";
 import { type Pattern, type PatternRun, readPatterns } from "../bugs/patterns.ts";
 import { withProgress } from "./paper-progress.ts";
 import { PAPER_PROTOCOLS, type Protocol } from "./paper-protocols.ts";

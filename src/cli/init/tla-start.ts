@@ -1,6 +1,6 @@
 /** `dscheck init` in a project that already has TLA+ models: configures checks for them instead of writing a spec. */
 import { join, posix } from "node:path";
-import { namesIn } from "../../io/files.ts";
+import { namesIn } from "../../check/command-line/files.ts";
 import type { Start } from "./start.ts";
 
 /** The search for models descends at most this many directories. */

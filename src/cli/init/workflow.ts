@@ -1,9 +1,9 @@
 /** The GitHub workflows of a project. GitHub reads workflows only at the repository's root, so each project has its files there. */
 import { createHash } from "node:crypto";
 import { join, posix } from "node:path";
-import { namesIn } from "../../io/files.ts";
-import { git } from "../../io/git.ts";
-import { yamlString, yamlValue } from "../../io/yaml.ts";
+import { git } from "../../changes/revisions/git.ts";
+import { namesIn } from "../../check/command-line/files.ts";
+import { yamlString, yamlValue } from "../../check/trace-files/yaml.ts";
 import { textsIn } from "./dependency.ts";
 import type { Location } from "./location.ts";
 

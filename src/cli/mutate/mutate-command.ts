@@ -1,20 +1,20 @@
 /** `dscheck mutate`: checks a spec, then each of its mutants, and prints the mutants that no property catches. */
 
+import { EXIT, UserError } from "../../base/errors.ts";
+import { interrupted, interruptible, stopHandlingInterrupts } from "../../base/os/interrupt.ts";
+import { clock, plural } from "../../base/text/layout.ts";
+import { mutate } from "../../changes/mutate/mutate.ts";
+import { readMutants } from "../../changes/mutate/read-mutants.ts";
+import type { Arguments } from "../../check/command-line/arguments.ts";
+import { commandOptions } from "../../check/command-line/raw-options.ts";
+import { jsonText, paint, print, width } from "../../check/command-line/terminal.ts";
+import { specPath } from "../../check/load/spec-path.ts";
 import { policyFor, withNotes } from "../../check/notes/conclude.ts";
+import { refuseTla } from "../../check/options/tla-files.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { checkApart } from "../../check/run/runner.ts";
-import type { Arguments } from "../../io/arguments.ts";
-import { commandOptions } from "../../io/raw-options.ts";
-import { jsonText, paint, print, width } from "../../io/terminal.ts";
-import { specPath } from "../../load/spec-path.ts";
-import { mutate } from "../../mutate/mutate.ts";
-import { readMutants } from "../../mutate/read-mutants.ts";
-import { refuseTla } from "../../options/tla-files.ts";
 import { judgementOf } from "../../report/conclusion.ts";
-import { clock, plural } from "../../report/layout.ts";
 import { notesText } from "../../report/text/notes-text.ts";
-import { EXIT, UserError } from "../../system/errors.ts";
-import { interrupted, interruptible, stopHandlingInterrupts } from "../../system/interrupt.ts";
 import { mutationText } from "./mutation-text.ts";
 
 export async function mutateCommand(given: Arguments, json: boolean): Promise<number> {

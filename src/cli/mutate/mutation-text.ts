@@ -1,9 +1,9 @@
 /** The text of `dscheck mutate`: the surviving mutants by file and line, then one line of totals. */
 
-import { countOf, type TriedChange } from "../../mutate/judge.ts";
-import type { MutationReport } from "../../mutate/mutate.ts";
-import type { Counts } from "../../mutate/search.ts";
-import { grouped, hang, plural } from "../../report/layout.ts";
+import { grouped, hang, plural } from "../../base/text/layout.ts";
+import { countOf, type TriedChange } from "../../changes/mutate/judge.ts";
+import type { MutationReport } from "../../changes/mutate/mutate.ts";
+import type { Counts } from "../../changes/mutate/search.ts";
 import type { Paint } from "../../report/text/style.ts";
 
 const NUMBER_COLUMNS = 6;

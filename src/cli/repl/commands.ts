@@ -1,7 +1,7 @@
 /** The commands of `dscheck repl`, their parser and their help. Any other input line is a step or an expression. */
 
-import { columns } from "../../report/layout.ts";
-import { EXIT, UserError } from "../../system/errors.ts";
+import { EXIT, UserError } from "../../base/errors.ts";
+import { columns } from "../../base/text/layout.ts";
 
 interface CommandHelp {
   readonly short?: string;

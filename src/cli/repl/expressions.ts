@@ -5,15 +5,15 @@
  */
 
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
+import { describeThrown } from "../../base/errors.ts";
+import { withoutTypes } from "../../check/load/compile.ts";
 import { same } from "../../engine/identity/same.ts";
-import type { Asked, Question } from "../../explore/session.ts";
-import { withoutTypes } from "../../load/compile.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { messageOf, SpecError } from "../../spec/errors.ts";
 import type { FrontEnd } from "../../spec/model/front-end.ts";
 import { Unordered } from "../../spec/values/unordered.ts";
-import { describeThrown } from "../../system/errors.ts";
+import type { Asked, Question } from "../../viewer/explore/session.ts";
 import { wrongLine } from "./commands.ts";
 import type { Meaning } from "./names.ts";
 

@@ -13,13 +13,13 @@
  * | `ElectionSafety` | whether the invariant holds, or the goal is reached |
  */
 import { Map as ImmutableMap, List } from "immutable";
-import type { Asked } from "../../explore/session.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import type { State, StateView } from "../../spec/state/state.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Cell, Network, PerNode, PerPair } from "../../spec/state/variables.ts";
 import { type Id, isId, membersOf, nameOfId } from "../../spec/values/ids.ts";
+import type { Asked } from "../../viewer/explore/session.ts";
 
 export type Meaning = (asked: Asked) => unknown;
 

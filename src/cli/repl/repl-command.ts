@@ -5,11 +5,11 @@
  */
 
 import { createInterface, type Interface } from "node:readline";
-import type { Arguments } from "../../io/arguments.ts";
-import { commandOptions } from "../../io/raw-options.ts";
-import { paint, printOn } from "../../io/terminal.ts";
-import { logLine } from "../../report/printable.ts";
-import { EXIT, UserError } from "../../system/errors.ts";
+import { EXIT, UserError } from "../../base/errors.ts";
+import { logLine } from "../../base/text/printable.ts";
+import type { Arguments } from "../../check/command-line/arguments.ts";
+import { commandOptions } from "../../check/command-line/raw-options.ts";
+import { paint, printOn } from "../../check/command-line/terminal.ts";
 import type { Beginning } from "./repl-thread.ts";
 import { PROMPT, runScript } from "./script.ts";
 import { beginSession } from "./session.ts";

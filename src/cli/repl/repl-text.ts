@@ -1,11 +1,12 @@
 /** Formats the answers of an exploration session for `dscheck repl`. */
 
-import type { FailureNow, ModelAnswer, Offer, StateAnswer } from "../../explore/api.ts";
+import { addTo } from "../../base/maps.ts";
+import { columns, hang, hangProse, plural } from "../../base/text/layout.ts";
+import { logLine } from "../../base/text/printable.ts";
+import { type Itf, meaningOf, type TraceMessage, type ViolationKind } from "../../engine/step/trace.ts";
 import { scenarioOf } from "../../report/claim.ts";
 import { format, formatMessage, MESSAGE_WORDS } from "../../report/itf.ts";
-import { columns, hang, hangProse, plural } from "../../report/layout.ts";
 import { useNotation } from "../../report/notation.ts";
-import { logLine } from "../../report/printable.ts";
 import {
   changeText,
   headline,
@@ -15,8 +16,7 @@ import {
   violationLines,
   whyLines,
 } from "../../report/text/trace-text.ts";
-import { type Itf, meaningOf, type TraceMessage, type ViolationKind } from "../../step/trace.ts";
-import { addTo } from "../../util/maps.ts";
+import type { FailureNow, ModelAnswer, Offer, StateAnswer } from "../../viewer/explore/api.ts";
 
 /** How many enabled steps are listed automatically. The command `steps` lists them all. */
 const LISTED_MAX = 24;

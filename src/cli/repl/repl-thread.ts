@@ -4,20 +4,20 @@
  */
 
 import { extname } from "node:path";
+import { wrongOption } from "../../base/errors.ts";
+import { specScope } from "../../base/spec-scope.ts";
+import type { CheckedOptions } from "../../check/options/options.ts";
 import { checkNames, checkParameters, filesOf, stepError, takeSteps } from "../../check/replay/run-replay.ts";
 import { modelForScenario } from "../../check/replay/scenario-model.ts";
+import { withModelOf } from "../../check/stored-searches/upgrade/former-model.ts";
+import { requestIn } from "../../check/trace-files/replay-file.ts";
 import { toItf } from "../../engine/itf.ts";
-import type { Path, StateAnswer } from "../../explore/api.ts";
-import type { Found, Question } from "../../explore/session.ts";
-import { requestIn } from "../../io/traces/replay-file.ts";
-import type { CheckedOptions } from "../../options/options.ts";
+import { Stepper } from "../../engine/step/stepper.ts";
+import type { Itf } from "../../engine/step/trace.ts";
 import { asSpecCall } from "../../search/spec-calls.ts";
 import { asAmount } from "../../spec/faults/amounts.ts";
-import { Stepper } from "../../step/stepper.ts";
-import type { Itf } from "../../step/trace.ts";
-import { withModelOf } from "../../stored/upgrade/former-model.ts";
-import { wrongOption } from "../../system/errors.ts";
-import { specScope } from "../../util/spec-scope.ts";
+import type { Path, StateAnswer } from "../../viewer/explore/api.ts";
+import type { Found, Question } from "../../viewer/explore/session.ts";
 import { type LoadedModel, linkedPath, loadLiveModel } from "../explore/explore-model.ts";
 import { wrongLine } from "./commands.ts";
 import { type Expressions, printable, tlaExpressions, typeScriptExpressions } from "./expressions.ts";

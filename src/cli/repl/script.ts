@@ -6,10 +6,10 @@
  * one of its steps, the script runs on that model. A pipe cannot be read ahead, so the script then starts again, and says so.
  */
 import { createInterface } from "node:readline";
-import { printOn } from "../../io/terminal.ts";
+import { UserError } from "../../base/errors.ts";
+import { printOn } from "../../check/command-line/terminal.ts";
+import { withModelOf } from "../../check/stored-searches/upgrade/former-model.ts";
 import { MODEL_OF } from "../../spec/variants/former-models.ts";
-import { withModelOf } from "../../stored/upgrade/former-model.ts";
-import { UserError } from "../../system/errors.ts";
 import type { Beginning } from "./repl-thread.ts";
 import { beginSession, type Session } from "./session.ts";
 

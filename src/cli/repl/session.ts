@@ -3,19 +3,19 @@
  * thread (repl-thread.ts), so that Ctrl-C can abort a spec function or an expression without ending the session.
  */
 
+import { EXIT, UserError } from "../../base/errors.ts";
+import { writeOutput } from "../../base/files/outputs.ts";
+import { shellWord } from "../../base/os/shell.ts";
+import { plural } from "../../base/text/layout.ts";
+import { attempt } from "../../check/command-line/files.ts";
+import { expectWritable, inputsAtRisk, outputOf } from "../../check/command-line/output-files.ts";
+import { specFrom } from "../../check/command-line/report-files.ts";
+import { paint, width } from "../../check/command-line/terminal.ts";
+import { SpecThread } from "../../check/load/spec-thread.ts";
 import { NoteLog } from "../../check/notes/note-log.ts";
-import { linkText, type Path, type StateAnswer } from "../../explore/api.ts";
-import { writeOutput } from "../../files/outputs.ts";
-import { attempt } from "../../io/files.ts";
-import { expectWritable, inputsAtRisk, outputOf } from "../../io/output-files.ts";
-import { specFrom } from "../../io/report-files.ts";
-import { paint, width } from "../../io/terminal.ts";
-import { SpecThread } from "../../load/spec-thread.ts";
-import { plural } from "../../report/layout.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { MODEL_OF } from "../../spec/variants/former-models.ts";
-import { EXIT, UserError } from "../../system/errors.ts";
-import { shellWord } from "../../system/shell.ts";
+import { linkText, type Path, type StateAnswer } from "../../viewer/explore/api.ts";
 import { COMMAND_NAMES, type CommandName, commandIn, helpLines, wrongLine } from "./commands.ts";
 import { replText } from "./repl-text.ts";
 import type { Beginning, Opened } from "./repl-thread.ts";

@@ -1,20 +1,20 @@
 /** `dscheck replay`: replays a scenario or a recorded trace step by step against the current spec. */
 
+import { EXIT } from "../../base/errors.ts";
+import { interrupted, interruptible, stopHandlingInterrupts } from "../../base/os/interrupt.ts";
+import type { Arguments } from "../../check/command-line/arguments.ts";
+import { inputsOfSpec } from "../../check/command-line/inputs.ts";
+import { notePolicyIn } from "../../check/command-line/raw-options.ts";
+import { expectKinds, reportTargets, writeReports } from "../../check/command-line/report-files.ts";
+import { jsonText, paint, print, width } from "../../check/command-line/terminal.ts";
 import { mayHaveRepair } from "../../check/compare/repair.ts";
+import { SpecThread } from "../../check/load/spec-thread.ts";
 import { policyFor, withNotes } from "../../check/notes/conclude.ts";
 import { NoteLog } from "../../check/notes/note-log.ts";
+import { LIMITED_REPORTS } from "../../check/options/option-table.ts";
 import type { ReplayRun } from "../../check/replay/run-replay.ts";
-import type { Arguments } from "../../io/arguments.ts";
-import { inputsOfSpec } from "../../io/inputs.ts";
-import { notePolicyIn } from "../../io/raw-options.ts";
-import { expectKinds, reportTargets, writeReports } from "../../io/report-files.ts";
-import { jsonText, paint, print, width } from "../../io/terminal.ts";
-import { SpecThread } from "../../load/spec-thread.ts";
-import { LIMITED_REPORTS } from "../../options/option-table.ts";
 import { distinctNotes, noteFields } from "../../report/notes.ts";
 import { notesText } from "../../report/text/notes-text.ts";
-import { EXIT } from "../../system/errors.ts";
-import { interrupted, interruptible, stopHandlingInterrupts } from "../../system/interrupt.ts";
 import { replayText } from "./replay-text.ts";
 
 export async function replayCommand(given: Arguments, json: boolean): Promise<number> {
@@ -24,8 +24,8 @@ export async function replayCommand(given: Arguments, json: boolean): Promise<nu
   const log = new NoteLog(notePolicy);
   interruptible();
   if (given.flags.has("inspect")) interrupted.addEventListener("abort", endBySignal);
-  const thread = new SpecThread<typeof import("../../io/traces/replay-file.ts")>(
-    new URL("../../io/traces/replay-file.js", import.meta.url),
+  const thread = new SpecThread<typeof import("../../check/trace-files/replay-file.ts")>(
+    new URL("../../check/trace-files/replay-file.js", import.meta.url),
     { onNote: log.add },
   );
   const plain = await thread.callOnce("replayFile", given);

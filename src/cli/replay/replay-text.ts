@@ -1,11 +1,11 @@
 /** Formats a replay as text: the spec, the trace, the failure in its last state, and whether the claim is met. */
 
-import { hang } from "../../report/layout.ts";
-import { logLine } from "../../report/printable.ts";
+import { hang } from "../../base/text/layout.ts";
+import { logLine } from "../../base/text/printable.ts";
+import type { Violation } from "../../engine/step/trace.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { modelInWords, outcomeLines, type Replayed } from "../../report/text/replay-lines.ts";
 import { causeLines, type TextOptions, violationLines } from "../../report/text/trace-text.ts";
-import type { Violation } from "../../step/trace.ts";
 
 /** `ending` holds the trace. If the last state of the trace has a violation, `ending` also describes that. */
 export function replayText(run: RunInfo, report: Replayed, ending: Violation, options: TextOptions): string {

@@ -1,10 +1,10 @@
 /** The command that continues a search on Spark after it has stopped at a limit. */
 
+import { shellCommand } from "../../base/os/shell.ts";
 import { outlookOf } from "../../check/advice/outlook.ts";
+import type { Arguments } from "../../check/command-line/arguments.ts";
+import { givenWords } from "../../check/command-line/raw-options.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
-import type { Arguments } from "../../io/arguments.ts";
-import { givenWords } from "../../io/raw-options.ts";
-import { shellCommand } from "../../system/shell.ts";
 
 /** A setting with such a name may be a credential, which must not reach a log. */
 const SECRET = /^[^=]*(secret|password|token|key)/i;

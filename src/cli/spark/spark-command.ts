@@ -1,19 +1,19 @@
 /** `dscheck spark`: the same check as `dscheck check`, on a cluster. */
 
+import { EXIT, UserError, wrongOption } from "../../base/errors.ts";
+import { statOfInput } from "../../base/os/stat.ts";
+import type { Arguments } from "../../check/command-line/arguments.ts";
+import { rawOptions } from "../../check/command-line/raw-options.ts";
+import { reportTargets } from "../../check/command-line/report-files.ts";
+import { specPath } from "../../check/load/spec-path.ts";
 import { concluded, policyFor } from "../../check/notes/conclude.ts";
+import { type CheckedOptions, checkOptions } from "../../check/options/options.ts";
 import { checkHere } from "../../check/run/in-this-process.ts";
 import { RunningTypeCheck } from "../../check/types/beside-search.ts";
 import { typeRequest } from "../../check/types/type-request.ts";
-import type { Arguments } from "../../io/arguments.ts";
-import { rawOptions } from "../../io/raw-options.ts";
-import { reportTargets } from "../../io/report-files.ts";
-import { specPath } from "../../load/spec-path.ts";
-import { type CheckedOptions, checkOptions } from "../../options/options.ts";
 import type { ClusterStorage } from "../../spark/setup/partitions.ts";
 import type { DriverOptions } from "../../spark/spark-driver.ts";
 import { sparkSearch } from "../../spark/spark-search.ts";
-import { EXIT, UserError, wrongOption } from "../../system/errors.ts";
-import { statOfInput } from "../../system/stat.ts";
 import { hasText, runAndReport } from "../check/check-command.ts";
 import { continuedOnSpark } from "./next-command.ts";
 

@@ -1,12 +1,12 @@
 /** `dscheck suite`: selects recorded checks of the packaged specs and published bugs, and runs them. */
 
-import type { Arguments } from "../../io/arguments.ts";
-import { commandOptions, resources } from "../../io/raw-options.ts";
-import { documentText, paint, print, printOn } from "../../io/terminal.ts";
-import { EXIT, wrongOption } from "../../system/errors.ts";
-import { interrupted, interruptible } from "../../system/interrupt.ts";
-import { commitsAtOnce } from "../../system/memory.ts";
-import { processorCount } from "../../system/processors.ts";
+import { EXIT, wrongOption } from "../../base/errors.ts";
+import { interrupted, interruptible } from "../../base/os/interrupt.ts";
+import { commitsAtOnce } from "../../base/os/memory.ts";
+import { processorCount } from "../../base/os/processors.ts";
+import type { Arguments } from "../../check/command-line/arguments.ts";
+import { commandOptions, resources } from "../../check/command-line/raw-options.ts";
+import { documentText, paint, print, printOn } from "../../check/command-line/terminal.ts";
 import { readBugs, recordedCheck } from "../bugs/registry.ts";
 import { readManifest, runSuite } from "./suite.ts";
 import { suiteEnd, suiteHeader, suiteRowLines } from "./suite-text.ts";

@@ -1,6 +1,6 @@
 /** The table of `dscheck suite`: one row for each recorded check, followed by its differences. */
 
-import { duration, grouped, hang } from "../../report/layout.ts";
+import { duration, grouped, hang } from "../../base/text/layout.ts";
 import type { Paint } from "../../report/text/style.ts";
 import type { SuiteRow } from "./suite.ts";
 

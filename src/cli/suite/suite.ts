@@ -4,23 +4,23 @@
  * same spec and options share one run, but each is compared with its own recorded result.
  */
 
+import { addTo } from "../../base/maps.ts";
+import { inSpecs } from "../../base/os/packaged.ts";
+import { displayPath } from "../../base/os/paths.ts";
+import { shellCommand } from "../../base/os/shell.ts";
+import { packageVersion } from "../../base/os/version.ts";
+import type { RecordedCheck } from "../../changes/gate/config.ts";
+import { differencesFrom, optionsOf, wordsOf } from "../../changes/gate/recorded-check.ts";
+import type { Resources } from "../../check/command-line/raw-options.ts";
+import { errorData } from "../../check/errors/error-data.ts";
+import { traceLengthOf } from "../../check/errors/exit-code.ts";
+import { loadDefaultExport } from "../../check/load/load-spec.ts";
+import { type CheckedOptions, checkOptions } from "../../check/options/options.ts";
+import { withSizes } from "../../check/options/several-sizes.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { checkApart } from "../../check/run/runner.ts";
-import type { RecordedCheck } from "../../ci-gate/config.ts";
-import { differencesFrom, optionsOf, wordsOf } from "../../ci-gate/recorded-check.ts";
-import type { Resources } from "../../io/raw-options.ts";
-import { loadDefaultExport } from "../../load/load-spec.ts";
-import { type CheckedOptions, checkOptions } from "../../options/options.ts";
-import { withSizes } from "../../options/several-sizes.ts";
 import { errorReport } from "../../report/formats/failed-run.ts";
 import type { CheckReport } from "../../report/formats/json.ts";
-import { errorData } from "../../system/error-data.ts";
-import { traceLengthOf } from "../../system/exit-code.ts";
-import { inSpecs } from "../../system/packaged.ts";
-import { displayPath } from "../../system/paths.ts";
-import { shellCommand } from "../../system/shell.ts";
-import { packageVersion } from "../../system/version.ts";
-import { addTo } from "../../util/maps.ts";
 
 export type SuiteRow = ReturnType<typeof rowOf>;
 

@@ -1,9 +1,9 @@
 /** Translates TLC's command line, including JVM options, to the arguments of `dscheck check`. */
 import { readdirSync } from "node:fs";
 import { delimiter, dirname, isAbsolute, join, resolve } from "node:path";
-import { OPTIONS, takesValue } from "../../io/arguments.ts";
-import { EXIT, UserError } from "../../system/errors.ts";
-import { reading, statOf } from "../../system/stat.ts";
+import { EXIT, UserError } from "../../base/errors.ts";
+import { reading, statOf } from "../../base/os/stat.ts";
+import { OPTIONS, takesValue } from "../../check/command-line/arguments.ts";
 
 /** A parsed TLC command line. */
 export interface TlcRun {

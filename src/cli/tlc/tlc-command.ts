@@ -2,29 +2,29 @@
 
 import { randomInt } from "node:crypto";
 import { dirname, parse, resolve } from "node:path";
+import { EXIT, UserError, wrongOption } from "../../base/errors.ts";
+import { makeDirectory, obstacleTo, refusalOf } from "../../base/files/outputs.ts";
+import { shellCommand } from "../../base/os/shell.ts";
+import { reading, statOf } from "../../base/os/stat.ts";
+import { type Arguments, parseArguments, wantsJson } from "../../check/command-line/arguments.ts";
+import { attempt } from "../../check/command-line/files.ts";
+import { inputsAtRisk, outputOf, TLA_TRACE } from "../../check/command-line/output-files.ts";
+import { commandFeatures, formatOf } from "../../check/command-line/raw-options.ts";
+import { type Target, withDataFiles, writeReport } from "../../check/command-line/report-files.ts";
+import { print } from "../../check/command-line/terminal.ts";
+import { errorData } from "../../check/errors/error-data.ts";
+import type { Features } from "../../check/options/combinations/features.ts";
+import { refuseInMode } from "../../check/options/combinations/refuse.ts";
+import type { CheckedOptions } from "../../check/options/options.ts";
+import { isTla } from "../../check/options/tla-files.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
-import { makeDirectory, obstacleTo, refusalOf } from "../../files/outputs.ts";
-import { type Arguments, parseArguments, wantsJson } from "../../io/arguments.ts";
-import { attempt } from "../../io/files.ts";
-import { inputsAtRisk, outputOf, TLA_TRACE } from "../../io/output-files.ts";
-import { commandFeatures, formatOf } from "../../io/raw-options.ts";
-import { type Target, withDataFiles, writeReport } from "../../io/report-files.ts";
-import { print } from "../../io/terminal.ts";
-import type { Features } from "../../options/combinations/features.ts";
-import { refuseInMode } from "../../options/combinations/refuse.ts";
-import type { CheckedOptions } from "../../options/options.ts";
-import { isTla } from "../../options/tla-files.ts";
-import { firstPlan, type Plan } from "../../plan/plan.ts";
 import { tlcModule, tlcTrace } from "../../report/formats/tlc-trace.ts";
 import type { Task } from "../../search/methods/search-kind.ts";
 import type { SearchOptions } from "../../search/options.ts";
+import { firstPlan, type Plan } from "../../search/plan/plan.ts";
 import { NO_MESSAGE_FIELDS } from "../../spec/front-end/guesses.ts";
 import { SEED } from "../../spec/model/front-end.ts";
 import type { Dump, Walks } from "../../spec/model/ordered.ts";
-import { errorData } from "../../system/error-data.ts";
-import { EXIT, UserError, wrongOption } from "../../system/errors.ts";
-import { shellCommand } from "../../system/shell.ts";
-import { reading, statOf } from "../../system/stat.ts";
 import { checkAndReport, type RunningLog } from "../check/check-command.ts";
 import { withSingleProperties } from "../check/property-lists.ts";
 import { numberOf, type TlcRun, translate, wrongFlag } from "./flags.ts";
@@ -71,7 +71,7 @@ function styleOf(line: readonly string[]): OutputStyle {
 
 /** Returns the absolute paths of the spec's modules. After a syntax error, only those that were read before it. */
 async function modulesOf({ spec, values }: Arguments): Promise<string[]> {
-  const { filesOfTla } = await import("../../load/tla-bundle.ts");
+  const { filesOfTla } = await import("../../check/load/tla-bundle.ts");
   const [config] = values.get("config") ?? [];
   const { files } = filesOfTla(resolve(spec!), {
     ...(config && { config }),

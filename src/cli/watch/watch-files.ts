@@ -3,8 +3,8 @@
  * waiting for events: network and container file systems may send none, and a watched path may not exist yet.
  */
 import { existsSync, readFileSync, statSync } from "node:fs";
-import { hashOf } from "../../load/content-hash.ts";
-import { orElse } from "../../system/errors.ts";
+import { orElse } from "../../base/errors.ts";
+import { hashOf } from "../../check/load/content-hash.ts";
 
 /** Changes within this time count as one save. */
 const SETTLE_MS = 60;

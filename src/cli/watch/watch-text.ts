@@ -1,10 +1,10 @@
 /** The line in which `--watch` compares a result with the previous one. It ignores time, memory and line numbers. */
 
-import { changedPairs } from "../../diff/paired.ts";
+import { grouped } from "../../base/text/layout.ts";
+import { logLine } from "../../base/text/printable.ts";
+import { changedPairs } from "../../changes/diff/paired.ts";
 import { queuedOf } from "../../report/counts.ts";
 import type { CheckReport } from "../../report/formats/json.ts";
-import { grouped } from "../../report/layout.ts";
-import { logLine } from "../../report/printable.ts";
 
 /** Names as many differences as fit the width, and at least one. */
 export function differenceLine(before: CheckReport, after: CheckReport, width: number): string {

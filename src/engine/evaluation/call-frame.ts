@@ -1,5 +1,6 @@
 /** Wraps each call of a spec function: catches errors, and detects dependence on iteration order or object identity. */
 import { isImmutable } from "immutable";
+import { specScope } from "../../base/spec-scope.ts";
 import { unboundText } from "../../spec/bound-methods.ts";
 import { callSite } from "../../spec/call-site.ts";
 import { takeFailure, takeSpecError, UnsupportedError, withoutHooks } from "../../spec/errors.ts";
@@ -9,7 +10,6 @@ import { runningFunction } from "../../spec/notes.ts";
 import { Disabled } from "../../spec/state/state-variable.ts";
 import { takeOrderRead, traversals } from "../../spec/values/order-reads.ts";
 import { show } from "../../spec/values/show.ts";
-import { specScope } from "../../util/spec-scope.ts";
 import { type Evaluation, refusalOf, unambiguous } from "../identity/comparisons.ts";
 import type { Copies } from "../identity/copies.ts";
 import { haveSameContent } from "../identity/same.ts";

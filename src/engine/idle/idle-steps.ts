@@ -18,7 +18,6 @@
  * and the search loop needs no knowledge of this reduction. Each worker has its own IdleSteps.
  */
 
-import { ObjectionError } from "../../plan/objection-error.ts";
 import { type ActionDefinition, isTemporal } from "../../spec/model/definitions.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Basis } from "../basis.ts";
@@ -27,6 +26,7 @@ import type { Instance } from "../evaluation/instances.ts";
 import type { SpecErrors } from "../evaluation/spec-errors.ts";
 import { isRead } from "../ignore/ignore-off.ts";
 import { RESTART_PLACE } from "../ignore/ignore-watch.ts";
+import { ObjectionError } from "../objections/objection-error.ts";
 import { NOTE_TAGS } from "../parts/note-tags.ts";
 import type { AskedCheck, Checks, Path } from "../properties/checks.ts";
 import { coverageOf } from "../store/memory.ts";

@@ -5,7 +5,6 @@
  * of the reduced search, then it gives the same result whatever the network and those budgets hold.
  */
 
-import { ObjectionError } from "../../plan/objection-error.ts";
 import { EvaluationError, RuleError } from "../../spec/errors.ts";
 import { type ActionDefinition, isTemporal, type PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
@@ -16,6 +15,7 @@ import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { inWords } from "../evaluation/call-frame.ts";
 import type { Question } from "../evaluation/evaluate-spec.ts";
 import type { Read } from "../evaluation/observe.ts";
+import { ObjectionError } from "../objections/objection-error.ts";
 
 export function needsMessages(networks: readonly IgnoreOff[]): ObjectionError {
   const because = networks.map((one) => `cannot apply m.ignore(${one.network}): ${one.because}`).join("; ");

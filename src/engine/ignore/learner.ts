@@ -14,10 +14,10 @@
  * under renaming. The notes are in shared memory, so one worker can verify them all, and checkpoints include them.
  */
 
-import { ObjectionError } from "../../plan/objection-error.ts";
 import type { MessagesToKeep } from "../../spec/state/ignoring.ts";
 import type { Engine } from "../engine.ts";
 import { KeySet } from "../key-set.ts";
+import { ObjectionError } from "../objections/objection-error.ts";
 import { NOTE_TAGS } from "../parts/note-tags.ts";
 import { ROW } from "../parts/part-table.ts";
 import { avalanche } from "../parts/words.ts";

@@ -1,9 +1,9 @@
 /**
  * Memory for the caches of the loop. They are read at random, but each is too small to get a huge page of its own
- * (system/huge-pages.ts). So the caches of a thread share a larger buffer.
+ * (base/os/huge-pages.ts). So the caches of a thread share a larger buffer.
  */
 
-import { specScope } from "../../util/spec-scope.ts";
+import { specScope } from "../../base/spec-scope.ts";
 import { fixedWords } from "./batch.ts";
 
 const HUGE_PAGE_BYTES = 2 ** 21;

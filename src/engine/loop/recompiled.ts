@@ -1,6 +1,6 @@
 /**
  * Returns a function that behaves like `create`, from newly compiled code. The build replaces each call
- * (src/build/recompile.js); in unpacked code, the result is `create` itself.
+ * (scripts/build/recompile.js); in unpacked code, the result is `create` itself.
  */
 export function recompiled<Create>(create: Create): Create {
   return create;

@@ -16,13 +16,13 @@ import {
   isStack,
   type List,
 } from "immutable";
+import { specScope } from "../../base/spec-scope.ts";
 import { FieldError, PlainValueError, RuleError, ValueError } from "../../spec/errors.ts";
 import { fieldNamesOf } from "../../spec/values/field-names.ts";
 import { type Id, type IdSet, indexOfId, isId, ModelValue } from "../../spec/values/ids.ts";
 import { recordTypeOf } from "../../spec/values/record-types.ts";
 import { TAG } from "../../spec/values/tags.ts";
 import { isPlainObject, isValueObject } from "../../spec/values/value.ts";
-import { specScope } from "../../util/spec-scope.ts";
 import { Cursor, Reader, STRING_LENGTH_MAX, STRINGS_MAX } from "./reader.ts";
 
 /** Returns the number that encodes a model value: its index, its index after renaming, or its symmetry colour. */

@@ -1,11 +1,11 @@
 /** Decodes the canonical encoding of values; see codec.ts. */
 import { Map as ImmutableMap, Set as ImmutableSet, List, OrderedMap, OrderedSet, Stack } from "immutable";
+import { specScope } from "../../base/spec-scope.ts";
 import { ValueError } from "../../spec/errors.ts";
 import { type IdSet, membersOf } from "../../spec/values/ids.ts";
 import { factoryOfCopy, findRecordType } from "../../spec/values/record-types.ts";
 import { TAG } from "../../spec/values/tags.ts";
 import { unfinishedValue } from "../../spec/values/value.ts";
-import { specScope } from "../../util/spec-scope.ts";
 
 /** A leading byte order mark is part of the string, so the decoder must keep it. */
 const fromUtf8 = new TextDecoder("utf-8", { ignoreBOM: true });

@@ -1,5 +1,5 @@
 /** Carries the objection "large-collection". Unlike an ObjectionError, it ends the search at once, also inside the audit. */
-import type { Objection } from "../../plan/objection.ts";
+import type { Objection } from "../objections/objection.ts";
 import type { Splits } from "./plan.ts";
 
 export class SplitWanted extends Error {

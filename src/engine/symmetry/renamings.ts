@@ -1,9 +1,9 @@
 /** Applies permutations of scalarset members to the slots of a state, and to instances of actions and checks. */
 import { Set as ImmutableSet, List } from "immutable";
+import { addTo } from "../../base/maps.ts";
 import { ValueError } from "../../spec/errors.ts";
 import type { ActionDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { addTo } from "../../util/maps.ts";
 import { type Instance as ActionInstance, boundValue } from "../evaluation/instances.ts";
 import type { PartStore } from "../parts/part-store.ts";
 import type { Permutation, ScalarsetMembers } from "./permutation.ts";

@@ -2,8 +2,9 @@
  * Recovers the labels of a step from its action and its two states. Cached transitions hold no arguments, so that
  * searches without the option `sees` pay nothing for it. Each worker has its own StepLabels.
  */
+
+import { cached } from "../../base/maps.ts";
 import { IMPURITY, impure, RuleError } from "../../spec/errors.ts";
-import { cached } from "../../util/maps.ts";
 import type { Instance } from "../evaluation/instances.ts";
 import type { StepLabel } from "../evaluation/step-label.ts";
 import { equalWords } from "../parts/words.ts";

@@ -1,9 +1,9 @@
 /** Follows one behaviour through many rounds, to find a field or a history that grows with them. */
 import { isCollection } from "immutable";
+import { cached } from "../../base/maps.ts";
+import type { Successor } from "../../engine/step/stepper.ts";
 import type { ActionDefinition, RoundsDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
-import type { Successor } from "../../step/stepper.ts";
-import { cached } from "../../util/maps.ts";
 import { fieldsOf } from "../rounds/fields.ts";
 import { CLOSED_MAX } from "../rounds/renumbering/numbers.ts";
 import { RoundWalk } from "./round-walk.ts";

@@ -6,7 +6,7 @@
  * never replaces a pass. Any other growth may stop at a bound, and only gets advice.
  */
 
-import { ObjectionError } from "../../plan/objection-error.ts";
+import { ObjectionError } from "../../engine/objections/objection-error.ts";
 import type { SearchOptions } from "../../search/options.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { unlimitedRoundsOf } from "../../spec/rounds.ts";

@@ -3,9 +3,9 @@
  * shares no table with the search. Its choices are seeded, so every run takes the same walk.
  */
 import { type Instance, messagesFor } from "../../engine/evaluation/instances.ts";
+import { type Parts, readerOf, Stepper, type Successor } from "../../engine/step/stepper.ts";
 import type { RoundsDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { type Parts, readerOf, Stepper, type Successor } from "../../step/stepper.ts";
 import { Random } from "../../walks/random.ts";
 import { WorkLimit } from "../rounds/infer/work-limit.ts";
 

@@ -2,7 +2,7 @@
 import type { Engine } from "../../engine/engine.ts";
 import type { Check } from "../../engine/properties/check.ts";
 import { REDUCE } from "../../search/methods/reduce-control.ts";
-import { keptNetworks } from "../checks/kept-messages.ts";
+import { keptNetworks } from "../sets/checks/kept-messages.ts";
 import { AuditedLoops } from "./audited-loops.ts";
 import type { Growth } from "./growth.ts";
 import { atPlace } from "./place.ts";

@@ -14,13 +14,13 @@ import { engineMemory } from "../../walks/model-subject.ts";
 import { Random } from "../../walks/random.ts";
 import { Growth } from "../advice/growth.ts";
 import { Slowness } from "../advice/slowness.ts";
-import { BoxSpace, STATE_SLOTS } from "../box-space.ts";
-import { BoxStore, NO_BOX } from "../box-store.ts";
-import { Components } from "../components.ts";
-import { Expansion } from "../expansion.ts";
-import type { Box } from "../local-sets.ts";
-import { AssumptionChanged, Locality } from "../locality.ts";
 import { quietly } from "../rounds/infer/sample-walk.ts";
+import { BoxSpace, STATE_SLOTS } from "../sets/box-space.ts";
+import { BoxStore, NO_BOX } from "../sets/box-store.ts";
+import { Components } from "../sets/components.ts";
+import { Expansion } from "../sets/expansion.ts";
+import type { Box } from "../sets/local-sets.ts";
+import { AssumptionChanged, Locality } from "../sets/locality.ts";
 
 /** `width` is the number of sets that are expanded in each level. */
 const SAMPLE = { width: 16, seed: 1 };

@@ -5,9 +5,11 @@
  *
  * It checks no deadlock and no temporal property. It gives the result of an exact search, or throws an objection.
  */
+
+import { assert } from "../../base/assert.ts";
+import { ObjectionError } from "../../engine/objections/objection-error.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, STATS } from "../../engine/store/memory.ts";
-import { ObjectionError } from "../../plan/objection-error.ts";
 import { type Reporter, WorkerContext, type WorkerSetup } from "../../search/context.ts";
 import { CaseBoard } from "../../search/methods/case-board.ts";
 import { REDUCE } from "../../search/methods/reduce-control.ts";
@@ -18,10 +20,9 @@ import type { WorkerProgram } from "../../search/worker.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { holdingObservations, type Observation, observe } from "../../spec/notes.ts";
-import { assert } from "../../util/assert.ts";
 import { engineMemory } from "../../walks/model-subject.ts";
 import { keepMessages } from "../../walks/model-system.ts";
-import { guidedProgram, hashesAlong, systemFor, traceReporter } from "../traces.ts";
+import { guidedProgram, hashesAlong, systemFor, traceReporter } from "../sets/traces.ts";
 import { whyNoPaths } from "./accepted.ts";
 import type { FoundViolation, UnsolvedCase } from "./cases/case.ts";
 import { obstacleIn } from "./cases/case-solver.ts";

@@ -1,8 +1,8 @@
 /** One worker's part of the search by paths: its solver, and its copy of the agenda. */
-import type { PathCounts } from "../../plan/paths.ts";
+import type { PathCounts } from "../../engine/objections/paths.ts";
 import type { WorkerContext } from "../../search/context.ts";
 import type { CaseBoard } from "../../search/methods/case-board.ts";
-import { STATE_SLOTS } from "../box-space.ts";
+import { STATE_SLOTS } from "../sets/box-space.ts";
 import { Agenda } from "./cases/agenda.ts";
 import type { SolvedCase } from "./cases/case.ts";
 import { CaseSolver } from "./cases/case-solver.ts";

@@ -7,9 +7,10 @@
  *
  * No estimate foresees a violation, which may end the search of sets at any time.
  */
+
+import { ObjectionError } from "../../engine/objections/objection-error.ts";
+import type { PathsTurn } from "../../engine/objections/paths.ts";
 import { STATS } from "../../engine/store/memory.ts";
-import { ObjectionError } from "../../plan/objection-error.ts";
-import type { PathsTurn } from "../../plan/paths.ts";
 import type { WorkerContext } from "../../search/context.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";
 import { whyNoPaths } from "./accepted.ts";

@@ -2,7 +2,7 @@
  * Confirms a suspicion with the search by paths. That search needs finite graphs, so the lifted bounds get a limit, which
  * rises from 1. A bound only disables steps (spec/unlimited/lifted-bounds.ts), so each trace is one of the unchanged model.
  */
-import { firstPlanOfPaths } from "../../plan/paths.ts";
+import { firstPlanOfPaths } from "../../engine/objections/paths.ts";
 import { WorkerContext } from "../../search/context.ts";
 import { CaseBoard, caseBoard } from "../../search/methods/case-board.ts";
 import { withPlan } from "../../search/options.ts";

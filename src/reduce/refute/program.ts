@@ -3,14 +3,14 @@
  * one worker. It takes only real steps of the unchanged model, and never says that a property holds.
  */
 import { dismissSpecError } from "../../engine/evaluation/evaluate-spec.ts";
+import { type AboutSets, NOTHING_FOUND } from "../../engine/objections/objection.ts";
+import { ObjectionError, objectionIn, withSpecError } from "../../engine/objections/objection-error.ts";
 import { CapacityError } from "../../engine/parts/capacity-error.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
-import { type AboutSets, NOTHING_FOUND } from "../../plan/objection.ts";
-import { ObjectionError, objectionIn, withSpecError } from "../../plan/objection-error.ts";
-import type { Plan } from "../../plan/plan.ts";
 import { type Reporter, WorkerContext, type WorkerSetup } from "../../search/context.ts";
 import { PHASE } from "../../search/phase.ts";
+import type { Plan } from "../../search/plan/plan.ts";
 import type { PropertyResult } from "../../search/result.ts";
 import type { Outcomes } from "../../search/result-data.ts";
 import type { WorkerProgram } from "../../search/worker.ts";
@@ -20,8 +20,8 @@ import type { Model } from "../../spec/model/model.ts";
 import type { Ids } from "../../walks/model-steps.ts";
 import { keepMessages, type ModelSystem } from "../../walks/model-system.ts";
 import type { Path } from "../../walks/system.ts";
-import { STATE_SLOTS } from "../box-space.ts";
-import { goalsOf, guidedProgram, hashesAlong, systemFor, traceReporter } from "../traces.ts";
+import { STATE_SLOTS } from "../sets/box-space.ts";
+import { goalsOf, guidedProgram, hashesAlong, systemFor, traceReporter } from "../sets/traces.ts";
 import { BoundedPaths } from "./bounded-paths.ts";
 import { failureOfFinder } from "./finder.ts";
 import { failureOfLongWalks } from "./long-walks.ts";

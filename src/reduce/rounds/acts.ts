@@ -5,16 +5,16 @@
  * - A message has the round of the step that sends it.
  */
 import type { Engine } from "../../engine/engine.ts";
+import type { ObjectionError } from "../../engine/objections/objection-error.ts";
 import { writesOf } from "../../engine/transitions/action-evaluations.ts";
-import type { ObjectionError } from "../../plan/objection-error.ts";
 import { SENDING } from "../../spec/state/state-variable.ts";
-import type { BoxSpace } from "../box-space.ts";
-import type { Call, Effect } from "../calls.ts";
-import type { Changes } from "../changes.ts";
-import type { Cell, Components } from "../components.ts";
-import type { View } from "../local-sets.ts";
 import { breaksRounds } from "../reduce-off.ts";
-import { ABSENT, PairMap } from "../tables.ts";
+import type { BoxSpace } from "../sets/box-space.ts";
+import type { Call, Effect } from "../sets/calls.ts";
+import type { Changes } from "../sets/changes.ts";
+import type { Cell, Components } from "../sets/components.ts";
+import type { View } from "../sets/local-sets.ts";
+import { ABSENT, PairMap } from "../sets/tables.ts";
 import type { Clock } from "./clock.ts";
 import type { Relaxation } from "./relaxed/relaxation.ts";
 import { OPEN } from "./renumbering/numbers.ts";

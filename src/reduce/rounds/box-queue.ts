@@ -8,7 +8,7 @@
  * Such a search postpones more. The closed boxes with most budget left come first, because they lead to boxes that widen
  * the others. The steps of competing nodes come last, because most of their boxes are dominated by then.
  */
-import { type BoxStore, MANY_BOXES, NO_BOX } from "../box-store.ts";
+import { type BoxStore, MANY_BOXES, NO_BOX } from "../sets/box-store.ts";
 
 /** So many boxes take the steps of competing nodes at once. That finds a mistake in the first elections without delay. */
 const EAGER_BOXES = 300;

@@ -8,9 +8,9 @@ import type { RoundsDefinition } from "../../spec/model/definitions.ts";
 import type { StateView } from "../../spec/state/state.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { show } from "../../spec/values/show.ts";
-import { ALL_FIELDS, type FieldMask, maskOf, NO_FIELDS, unionOf } from "../field-mask.ts";
 import { breaksRounds } from "../reduce-off.ts";
-import { ABSENT, IdMap, PairMap } from "../tables.ts";
+import { ALL_FIELDS, type FieldMask, maskOf, NO_FIELDS, unionOf } from "../sets/field-mask.ts";
+import { ABSENT, IdMap, PairMap } from "../sets/tables.ts";
 
 const ROUND_MAX = 2 ** 30;
 

@@ -9,7 +9,7 @@ import type { Engine } from "../../engine/engine.ts";
 import { attempted } from "../../engine/evaluation/attempted.ts";
 import type { Renaming } from "../../engine/symmetry/renamings.ts";
 import { breaksRounds } from "../reduce-off.ts";
-import { ABSENT, PairMap, Rows } from "../tables.ts";
+import { ABSENT, PairMap, Rows } from "../sets/tables.ts";
 
 /** The result of an append that throws. */
 const THREW = -1;

@@ -7,8 +7,8 @@ import type { Engine } from "../../engine/engine.ts";
 import { BFS } from "../../search/bfs/control.ts";
 import type { Erasure, Outages } from "../../spec/faults/outages.ts";
 import type { Model } from "../../spec/model/model.ts";
-import type { BoxSpace } from "../box-space.ts";
 import { breaksRounds } from "../reduce-off.ts";
+import type { BoxSpace } from "../sets/box-space.ts";
 
 /** Calls `search` with the outages erased, if the model has any that allow it. */
 export function withoutOutages<Search extends { readonly space: BoxSpace }>(

@@ -4,6 +4,8 @@
  *
  * A search with rounds ends at the first such property (readers.ts). The search that replaces it finds all of them.
  */
+
+import { cached } from "../../base/maps.ts";
 import type { Engine } from "../../engine/engine.ts";
 import { attempted } from "../../engine/evaluation/attempted.ts";
 import { ask } from "../../engine/evaluation/evaluate-spec.ts";
@@ -12,8 +14,7 @@ import type { Check, CheckInstance } from "../../engine/properties/check.ts";
 import type { AskedCheck, Path } from "../../engine/properties/checks.ts";
 import type { RoundsDefinition } from "../../spec/model/definitions.ts";
 import { holdingObservations } from "../../spec/notes.ts";
-import { cached } from "../../util/maps.ts";
-import { type FieldMask, isAll, maskOf, NO_FIELDS, overlaps, unionOf } from "../field-mask.ts";
+import { type FieldMask, isAll, maskOf, NO_FIELDS, overlaps, unionOf } from "../sets/field-mask.ts";
 import { Clock } from "./clock.ts";
 
 /** Without rounds, `forget` is tried on about this many records, to find the fields that it changes. */

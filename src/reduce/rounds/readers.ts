@@ -1,8 +1,8 @@
 /** Ends a search with rounds if a property could see their order. property-reads.ts has the conditions. */
 import type { AskedCheck, Path } from "../../engine/properties/checks.ts";
 import type { Model } from "../../spec/model/model.ts";
-import type { BoxSpace } from "../box-space.ts";
 import { breaksRounds } from "../reduce-off.ts";
+import type { BoxSpace } from "../sets/box-space.ts";
 import type { Clock } from "./clock.ts";
 import type { LaggingChecks } from "./compact/lagging-checks.ts";
 import { expectErasable } from "./outages.ts";

@@ -2,8 +2,8 @@
  * Decides the remarks that actions have made only on records that may be forgotten ones (remarks.ts). After the search,
  * it calls these actions on real records. It cannot use memoized evaluations, because they repeat no note.
  */
-import { cached } from "../../util/maps.ts";
-import type { BoxSpace } from "../box-space.ts";
+import { cached } from "../../base/maps.ts";
+import type { BoxSpace } from "../sets/box-space.ts";
 import type { Clock } from "./clock.ts";
 import type { Remark, RemarkSource, Remarks } from "./remarks.ts";
 

@@ -6,13 +6,14 @@
  * only the certain ones are published. remark-sources.ts decides those that actions have made on forgotten records. If a
  * remark stays doubtful, the search restarts without rounds.
  */
+
+import { cached } from "../../base/maps.ts";
 import type { Engine } from "../../engine/engine.ts";
 import type { Instance } from "../../engine/evaluation/instances.ts";
 import { BFS } from "../../search/bfs/control.ts";
 import { holdingObservations, type Observation, observe } from "../../spec/notes.ts";
-import { cached } from "../../util/maps.ts";
-import type { EvaluatedRow } from "../evaluated-row.ts";
 import { breaksRounds } from "../reduce-off.ts";
+import type { EvaluatedRow } from "../sets/evaluated-row.ts";
 
 /** The key of an observation, or the bit of a bound or budget. */
 export type Remark = string | number;

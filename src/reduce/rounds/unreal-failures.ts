@@ -4,14 +4,15 @@
  * "no step". Two tests justify that after the search: no behaviour has the record, and the real records that it stands
  * for have no step of that action into a later round (untaken-steps.ts).
  */
+
+import { cached } from "../../base/maps.ts";
 import { attempted } from "../../engine/evaluation/attempted.ts";
 import { evaluateAction } from "../../engine/evaluation/evaluate-spec.ts";
 import type { Instance } from "../../engine/evaluation/instances.ts";
 import { Recorder } from "../../engine/evaluation/observe.ts";
 import type { RuleError } from "../../spec/errors.ts";
-import { cached } from "../../util/maps.ts";
-import type { BoxSpace } from "../box-space.ts";
-import { type EvaluatedRow, evaluatedRow } from "../evaluated-row.ts";
+import type { BoxSpace } from "../sets/box-space.ts";
+import { type EvaluatedRow, evaluatedRow } from "../sets/evaluated-row.ts";
 import { off } from "./acts.ts";
 import type { Clock } from "./clock.ts";
 

@@ -10,19 +10,20 @@
  * agree on the fields that decide a test, one is tried. A pair need not be reachable, so a test can fail without need.
  */
 
+import { cached } from "../../base/maps.ts";
 import type { Instance } from "../../engine/evaluation/instances.ts";
 import type { Link } from "../../engine/ignore/ignored.ts";
+import { ObjectionError } from "../../engine/objections/objection-error.ts";
 import { Projection } from "../../engine/parts/projection.ts";
 import { writesOf } from "../../engine/transitions/action-evaluations.ts";
-import { ObjectionError } from "../../plan/objection-error.ts";
 import { locateMessage } from "../../spec/state/messages.ts";
 import { SENDING } from "../../spec/state/state-variable.ts";
 import type { Addressed } from "../../spec/state/variables.ts";
-import { cached } from "../../util/maps.ts";
-import type { BoxSpace } from "../box-space.ts";
-import { expectNoIgnore } from "../checks/kept-messages.ts";
-import type { Cell } from "../components.ts";
-import type { EvaluatedRow } from "../evaluated-row.ts";
+import { breaksRounds } from "../reduce-off.ts";
+import type { BoxSpace } from "../sets/box-space.ts";
+import { expectNoIgnore } from "../sets/checks/kept-messages.ts";
+import type { Cell } from "../sets/components.ts";
+import type { EvaluatedRow } from "../sets/evaluated-row.ts";
 import {
   ALL_FIELDS,
   type FieldMask,
@@ -32,9 +33,8 @@ import {
   maskOf,
   NO_FIELDS,
   unionOf,
-} from "../field-mask.ts";
-import { breaksRounds } from "../reduce-off.ts";
-import { Rows } from "../tables.ts";
+} from "../sets/field-mask.ts";
+import { Rows } from "../sets/tables.ts";
 import { isOfAction, off } from "./acts.ts";
 import type { Clock } from "./clock.ts";
 import type { Learner } from "./relaxed/learner.ts";

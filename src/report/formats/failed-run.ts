@@ -1,6 +1,7 @@
 /** Builds the report input for a run that failed before its search began. */
+
+import type { Place } from "../../engine/step/trace.ts";
 import type { SearchFailure, SearchResult } from "../../search/result.ts";
-import type { Place } from "../../step/trace.ts";
 import type { RunInfo } from "../run-info.ts";
 import { type CheckReport, checkReport, type ReportedError, withEnding } from "./json.ts";
 import type { ReportInput } from "./report-input.ts";

@@ -1,11 +1,11 @@
 /** GitHub Actions annotations. The runner reads them from standard output (`--report github=-`), one per line. */
 
-import type { Place } from "../../step/trace.ts";
+import { capital, plural, truncated } from "../../base/text/layout.ts";
+import { printable } from "../../base/text/printable.ts";
+import type { Place } from "../../engine/step/trace.ts";
 import { judgementOf } from "../conclusion.ts";
-import { capital, plural, truncated } from "../layout.ts";
 import { stepName } from "../notation.ts";
 import { outcomeWords } from "../outcome.ts";
-import { printable } from "../printable.ts";
 import { repositoryPath, type SourceRoot } from "../source-root.ts";
 import { outcomeOf, summaryText } from "../text/summary.ts";
 import { lastPlace, type Remark, remarksOf } from "./remarks.ts";

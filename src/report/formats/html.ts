@@ -6,10 +6,10 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { deflateRawSync } from "node:zlib";
-import { packSnapshot } from "../../viewer/pack.ts";
-import type { ShownTrace, Snapshot, Subject } from "../../viewer/source.ts";
+import { duration, plural } from "../../base/text/layout.ts";
+import { packSnapshot } from "../../viewer/app/pack.ts";
+import type { ShownTrace, Snapshot, Subject } from "../../viewer/app/source.ts";
 import { countFacts } from "../counts.ts";
-import { duration, plural } from "../layout.ts";
 import { inNotation } from "../notation.ts";
 import { leadOf, outcomeWords } from "../outcome.ts";
 import { differingStep, storyOf } from "../story.ts";

@@ -8,7 +8,7 @@
  * `mbt::actionTaken` is `init` in the first state. `mbt::nondetPicks` has the step's arguments as Some, and those of the
  * trace's other steps as None. `#meta` holds only strings, so the `operations` of a state are JSON text.
  */
-import type { Itf, TraceStep, Violation } from "../../step/trace.ts";
+import type { Itf, TraceStep, Violation } from "../../engine/step/trace.ts";
 import type { ItfFields } from "../itf.ts";
 import type { RunInfo } from "../run-info.ts";
 

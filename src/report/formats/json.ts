@@ -5,10 +5,8 @@
  * Users read the doc comments of these types in docs/schemas. `npm run test:schemas -- -u` writes those files.
  */
 
-import { FORMATS } from "../../formats.ts";
-import type { Suspicion } from "../../plan/objection.ts";
-import type { Finding, ToleratedStall } from "../../search/methods/simulation-result.ts";
-import type { BoundResult, PropertyResult, SearchResult, Verdict } from "../../search/result.ts";
+import { FORMATS } from "../../base/formats.ts";
+import type { Suspicion } from "../../engine/objections/objection.ts";
 import {
   type FairProcess,
   type Itf,
@@ -16,7 +14,9 @@ import {
   meaningOf,
   type TraceStep,
   type Violation,
-} from "../../step/trace.ts";
+} from "../../engine/step/trace.ts";
+import type { Finding, ToleratedStall } from "../../search/methods/simulation-result.ts";
+import type { BoundResult, PropertyResult, SearchResult, Verdict } from "../../search/result.ts";
 import { assumptionsOf } from "../assumptions.ts";
 import {
   type Change,

@@ -8,13 +8,13 @@
  * fail are reported as passed, and still include their traces.
  */
 
+import { plural } from "../../base/text/layout.ts";
+import { printable } from "../../base/text/printable.ts";
+import { isOfAction, isOfProperty, type Place, type Violation } from "../../engine/step/trace.ts";
 import type { Finding } from "../../search/methods/simulation-result.ts";
 import type { PropertyResult } from "../../search/result.ts";
-import { isOfAction, isOfProperty, type Place, type Violation } from "../../step/trace.ts";
 import { conclusionOf, judgementOf } from "../conclusion.ts";
-import { plural } from "../layout.ts";
 import { notesWithFailure, type ReportedNote } from "../notes.ts";
-import { printable } from "../printable.ts";
 import { placeOf, type RunInfo, unsoundShortcut, whyNotChecked } from "../run-info.ts";
 import { repositoryPath } from "../source-root.ts";
 import { paintFor } from "../text/style.ts";

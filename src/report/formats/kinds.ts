@@ -3,7 +3,7 @@
  * docs/commands/REPORTS.md describes them.
  */
 
-import type { Violation } from "../../step/trace.ts";
+import type { Violation } from "../../engine/step/trace.ts";
 import { inNotation } from "../notation.ts";
 import { tracesOf } from "../text/findings.ts";
 import type { TextOptions } from "../text/trace-text.ts";

@@ -1,6 +1,7 @@
 /** Values and comments as source text, for scenarios and generated tests. */
-import type { Itf, StepChoice } from "../../step/trace.ts";
-import { printable } from "../printable.ts";
+
+import { printable } from "../../base/text/printable.ts";
+import type { Itf, StepChoice } from "../../engine/step/trace.ts";
 
 /** Returns a one-line comment that begins with `start`. Line breaks in the text become spaces. */
 export function comment(start: string, given: string): string {

@@ -3,15 +3,21 @@
  * To fit, a page first omits diagrams, then initial states, then steps from the middle of a trace, each with a note.
  */
 
-import { type Ending, meaningOf, type Place, type TraceStep, type Violation } from "../../step/trace.ts";
+import { capital, grouped, plural } from "../../base/text/layout.ts";
+import { printable } from "../../base/text/printable.ts";
+import {
+  type Ending,
+  meaningOf,
+  type Place,
+  type TraceStep,
+  type Violation,
+} from "../../engine/step/trace.ts";
 import { judgementOf } from "../conclusion.ts";
 import { countFacts } from "../counts.ts";
 import { afterLast, fairRows, NO_FAIR_ACTION, repeats } from "../lasso.ts";
-import { capital, grouped, plural } from "../layout.ts";
 import { inNotation, stepName } from "../notation.ts";
 import { notesInWords } from "../notes.ts";
 import { leadOf, outcomeWords, type SummaryLine, withoutParagraph } from "../outcome.ts";
-import { printable } from "../printable.ts";
 import { placeOf } from "../run-info.ts";
 import { repositoryPath, type SourceRoot } from "../source-root.ts";
 import { storyOf } from "../story.ts";

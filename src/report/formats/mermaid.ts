@@ -4,14 +4,14 @@
  * show local changes and the messages in flight at the end. Steps relevant to the failure are highlighted.
  */
 
-import type { TraceStep, Violation } from "../../step/trace.ts";
-import { addTo } from "../../util/maps.ts";
+import { addTo } from "../../base/maps.ts";
+import { plural, truncated } from "../../base/text/layout.ts";
+import { printable } from "../../base/text/printable.ts";
+import type { TraceStep, Violation } from "../../engine/step/trace.ts";
 import { formatMessage } from "../itf.ts";
 import { fairRows, loopText, repeats } from "../lasso.ts";
-import { plural, truncated } from "../layout.ts";
 import { fateOf, followMessages, type MessageCopy, type MessageFate, nodesOf } from "../messages.ts";
 import { stepName } from "../notation.ts";
-import { printable } from "../printable.ts";
 import type { RunInfo } from "../run-info.ts";
 import { changeSummaries, readSummaries } from "../text/step-summary.ts";
 import { shortTitle } from "./remarks.ts";

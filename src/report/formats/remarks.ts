@@ -3,12 +3,18 @@
  * and GitHub annotations are built from them. If `--expect` was met, the expected failures become notices.
  */
 
-import { type Ending, meaningOf, type Place, type TraceStep, type Violation } from "../../step/trace.ts";
+import { capital } from "../../base/text/layout.ts";
+import {
+  type Ending,
+  meaningOf,
+  type Place,
+  type TraceStep,
+  type Violation,
+} from "../../engine/step/trace.ts";
 import { assumedInWords } from "../assumptions.ts";
 import { conclusionOf } from "../conclusion.ts";
 import { isWarningKind, type WarningKind } from "../doubts.ts";
 import { afterLast, NO_FAIR_ACTION, repeats } from "../lasso.ts";
-import { capital } from "../layout.ts";
 import { inNotation, stepName } from "../notation.ts";
 import { placeOf, type RunInfo, whyNotChecked } from "../run-info.ts";
 import { storyOf } from "../story.ts";

@@ -1,5 +1,5 @@
 /** The JSON report of a replay, which `replay()` also returns. While `schemaVersion` is 1, fields are only added. */
-import type { StepDifference, TraceStep, Violation, ViolationKind } from "../../step/trace.ts";
+import type { StepDifference, TraceStep, Violation, ViolationKind } from "../../engine/step/trace.ts";
 import type { NoteFields } from "../notes.ts";
 import type { Expected, RunInfo, TlaFiles } from "../run-info.ts";
 import { effectRows } from "../text/trace-text.ts";

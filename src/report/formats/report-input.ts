@@ -1,5 +1,5 @@
 /** The data from which every report format is written. */
-import type { Place } from "../../step/trace.ts";
+import type { Place } from "../../engine/step/trace.ts";
 import type { SourceRoot } from "../source-root.ts";
 import type { Concluded } from "../text/summary.ts";
 import type { CheckReport } from "./json.ts";

@@ -11,9 +11,9 @@
  * arguments. Outside `dscheck ci`, changing a parameter also creates a new alert.
  */
 
-import type { Place, TraceStep, Violation } from "../../step/trace.ts";
+import { truncated } from "../../base/text/layout.ts";
+import type { Place, TraceStep, Violation } from "../../engine/step/trace.ts";
 import { afterLast, isTemporal } from "../lasso.ts";
-import { truncated } from "../layout.ts";
 import { stepName } from "../notation.ts";
 import { failingNotes } from "../notes.ts";
 import type { RunInfo } from "../run-info.ts";

@@ -2,7 +2,7 @@
  * A trace as a scenario file. An ambiguous step gets its arguments or a choice number. The violation becomes the
  * `expect` line. All parameters are written out, so that the trace stays the same when a default changes.
  */
-import { type Itf, meaningOf, type TraceStep, type Violation } from "../../step/trace.ts";
+import { type Itf, meaningOf, type TraceStep, type Violation } from "../../engine/step/trace.ts";
 import { claimOf } from "../claim.ts";
 import { recordFields } from "../itf.ts";
 import { deliveredIn } from "../library.ts";

@@ -2,7 +2,7 @@
  * A trace as JSON lines, for driving a real system from any language: a header, then a line for each step.
  * docs/schemas/script.json comes from these types. While `version` is 1, fields may be added but never changed.
  */
-import type { AttemptedStep, Itf, ItfState, TraceStep, Violation } from "../../step/trace.ts";
+import type { AttemptedStep, Itf, ItfState, TraceStep, Violation } from "../../engine/step/trace.ts";
 import { type Change, changesBesideMessages, listChangesIn } from "../changes.ts";
 import { claimOf } from "../claim.ts";
 import { type Entries, mapEntries, ownerText, same } from "../itf.ts";

@@ -8,13 +8,13 @@
  * happens-before edge. Neither does reading another node's variables, as abstract specs do.
  */
 
-import type { TraceStep, Violation } from "../../step/trace.ts";
-import { addTo } from "../../util/maps.ts";
+import { addTo } from "../../base/maps.ts";
+import { printable } from "../../base/text/printable.ts";
+import type { TraceStep, Violation } from "../../engine/step/trace.ts";
 import { formatMessage, mapEntries, nodeName, same, tupleItems } from "../itf.ts";
 import { afterLast } from "../lasso.ts";
 import { followMessages, isTransport, type MessageCopy } from "../messages.ts";
 import { stepName } from "../notation.ts";
-import { printable } from "../printable.ts";
 import type { RunInfo } from "../run-info.ts";
 import { changeSummaries } from "../text/step-summary.ts";
 

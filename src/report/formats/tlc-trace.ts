@@ -7,7 +7,7 @@
  * Its last step leads back to the loop's first state; if the behaviour stutters, that is the last state itself.
  * An action's location ends where it starts, because the end is not known.
  */
-import type { Itf, TraceStep, Violation } from "../../step/trace.ts";
+import type { Itf, TraceStep, Violation } from "../../engine/step/trace.ts";
 import {
   formatTla,
   type ItfFields,

@@ -2,7 +2,7 @@
  * A trace as a vitest test that replays the steps, and asserts the effect of each step and the final violation. The
  * test passes while the spec has the bug, and fails at the first difference.
  */
-import { meaningOf, type TraceStep, type Violation } from "../../step/trace.ts";
+import { meaningOf, type TraceStep, type Violation } from "../../engine/step/trace.ts";
 import { claimOf } from "../claim.ts";
 import { inNotation } from "../notation.ts";
 import type { RunInfo } from "../run-info.ts";
@@ -11,7 +11,7 @@ import { headline } from "../text/trace-text.ts";
 import { choiceFields, comment, key, literal, text } from "./literals.ts";
 import { effectLines } from "./replay-json.ts";
 
-/** The text `import.meta.url`, built from pieces because src/build/pack.js would replace it if it were written whole. */
+/** The text `import.meta.url`, built from pieces because scripts/build/pack.js would replace it if it were written whole. */
 const OWN_URL = ["import", "meta", "url"].join(".");
 
 export function vitestFile(run: RunInfo, violation: Violation, specPath: string): string {

@@ -4,8 +4,8 @@
  * line is logged sooner. Until that line, the user cannot see which search is running.
  */
 
+import { bytes, capital, clock, hang, short } from "../../base/text/layout.ts";
 import type { Progress } from "../../search/result.ts";
-import { bytes, capital, clock, hang, short } from "../layout.ts";
 import { gapsInWords } from "../text/simulation-text.ts";
 import { type StatesLeft, statesLeft } from "./estimate.ts";
 import { repeatText, stageText } from "./found-text.ts";

@@ -1,6 +1,7 @@
 /** Words the attempts that a running search has given up. */
+
+import { clock, listed, short } from "../../base/text/layout.ts";
 import type { EarlierAttempt, Progress } from "../../search/result.ts";
-import { clock, listed, short } from "../layout.ts";
 
 /** A shorter attempt has hardly shown its counts. */
 const NOTICED_SECONDS = 2;

@@ -1,9 +1,9 @@
 /** The wording of a check's conclusion: its verdict, and the lines that limit it. All formats take it from here. */
 
+import { listed, plural } from "../../base/text/layout.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { type Conclusion, conclusionOf } from "../conclusion.ts";
 import { searchRemarks } from "../doubts.ts";
-import { listed, plural } from "../layout.ts";
 import { acceptingInWords } from "../notes.ts";
 import type { Advice, Expected, RunInfo } from "../run-info.ts";
 import {

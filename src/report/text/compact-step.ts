@@ -1,7 +1,7 @@
 /** The compact forms of a step: rows that differ only in a node are folded, or the step is summarized in one line. */
 
-import type { Itf, TraceMessage, TraceStep } from "../../step/trace.ts";
-import { groups } from "../../util/maps.ts";
+import { groups } from "../../base/maps.ts";
+import type { Itf, TraceMessage, TraceStep } from "../../engine/step/trace.ts";
 import { broadcasts, namesText } from "../broadcasts.ts";
 import { type Change, isSetChange, itemTexts } from "../changes.ts";
 import { endText, format, formatMessage, mapEntries, recordFields } from "../itf.ts";

@@ -1,9 +1,10 @@
 /** Describes what a search covered: the properties that it decided, the bounds that it reached, and its gaps. */
+
+import { grouped, listed, plural } from "../../base/text/layout.ts";
 import type { BoundResult, PropertyResult, SearchResult } from "../../search/result.ts";
 import { assumedOfShortcuts, hideNothing, quoted } from "../assumptions.ts";
 import { type Conclusion, conclusionOf } from "../conclusion.ts";
 import { neverEnabledOf } from "../doubts.ts";
-import { grouped, listed, plural } from "../layout.ts";
 import { dependencyText, isLeftOut, type RunInfo, reduceOption, unsoundShortcut } from "../run-info.ts";
 import type { Shortcuts } from "../shortcuts.ts";
 

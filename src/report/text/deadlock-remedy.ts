@@ -1,5 +1,5 @@
 /** Says what to do about a deadlock that is no bug of the protocol. */
-import type { Violation } from "../../step/trace.ts";
+import type { Violation } from "../../engine/step/trace.ts";
 import type { RunInfo } from "../run-info.ts";
 
 const DEADLOCK_REMEDY = "If the protocol may end here, declare that with m.final(), or use --no-deadlock.";

@@ -1,11 +1,12 @@
 /** Describes what the bug finder of `--simulate` covered. */
+
+import { groups } from "../../base/maps.ts";
+import { listed, plural } from "../../base/text/layout.ts";
 import type {
   FinderMethod,
   UndelayedCoverage,
   WalkCoverage,
 } from "../../search/methods/simulation-result.ts";
-import { groups } from "../../util/maps.ts";
-import { listed, plural } from "../layout.ts";
 
 const METHODS: Readonly<Record<FinderMethod, string>> = {
   delays: "a search with few delayed messages",

@@ -1,9 +1,9 @@
 /** The text of the findings of `--simulate --continue` on a library: a trace for each, and their table. */
 
+import { columns, hang } from "../../base/text/layout.ts";
+import { logLine } from "../../base/text/printable.ts";
 import type { Finding } from "../../search/methods/simulation-result.ts";
 import type { SearchResult } from "../../search/result.ts";
-import { columns, hang } from "../layout.ts";
-import { logLine } from "../printable.ts";
 import type { RunInfo } from "../run-info.ts";
 import { findingRows } from "./findings.ts";
 import { labelled } from "./labels.ts";

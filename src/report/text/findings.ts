@@ -1,9 +1,9 @@
 /** The findings of `--simulate --continue` on a library, for all report formats. */
 
+import { listed, plural } from "../../base/text/layout.ts";
+import type { Violation } from "../../engine/step/trace.ts";
 import type { Finding } from "../../search/methods/simulation-result.ts";
 import type { SearchResult } from "../../search/result.ts";
-import type { Violation } from "../../step/trace.ts";
-import { listed, plural } from "../layout.ts";
 
 /** Returns all traces of a result. The traces of findings come first, in the order of their table. */
 export function tracesOf({ findings, violations }: SearchResult): readonly Violation[] {

@@ -1,5 +1,5 @@
 /** The labels of a check's text report, in their order. docs/commands/CLI.md explains each of them. */
-import { hang } from "../layout.ts";
+import { hang } from "../../base/text/layout.ts";
 
 export const LABELS = [
   "Sizes",

@@ -4,11 +4,11 @@
  * nothing was read, cells wrap, and the table is split.
  */
 
-import { groups } from "../../util/maps.ts";
+import { groups } from "../../base/maps.ts";
+import { hang } from "../../base/text/layout.ts";
+import { inLine, unlikeCommand } from "../../base/text/printable.ts";
 import { namesText } from "../broadcasts.ts";
-import { hang } from "../layout.ts";
 import type { Cell, NodeRow, NodeTable } from "../node-table.ts";
-import { inLine, unlikeCommand } from "../printable.ts";
 import type { Paint } from "./style.ts";
 
 const INDENT = "  ";

@@ -1,5 +1,5 @@
 /** The lines of a text report that list doubts. */
-import { keepingWhole } from "../layout.ts";
+import { keepingWhole } from "../../base/text/layout.ts";
 import { type NoteFields, type NoteLine, notesWithFailure } from "../notes.ts";
 import { labelled } from "./labels.ts";
 import type { TextOptions } from "./trace-text.ts";

@@ -1,6 +1,7 @@
 /** The sentences that the search by paths adds to a report. */
+
+import { plural } from "../../base/text/layout.ts";
 import type { PathCounts, SearchResult } from "../../search/result.ts";
-import { plural } from "../layout.ts";
 
 export function pathsInWords({ reduce, stopped, violations }: SearchResult, compact: boolean): string[] {
   const { paths, earlierPaths } = reduce ?? {};

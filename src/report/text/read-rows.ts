@@ -1,7 +1,7 @@
 /** The values that a failed property read, as the rows of a table. */
 
-import type { ReadValue, Violation } from "../../step/trace.ts";
-import { groups } from "../../util/maps.ts";
+import { groups } from "../../base/maps.ts";
+import type { ReadValue, Violation } from "../../engine/step/trace.ts";
 import { format } from "../itf.ts";
 import { isOfView } from "../library.ts";
 import { stepName } from "../notation.ts";

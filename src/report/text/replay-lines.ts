@@ -1,9 +1,9 @@
 /** The wording of a replay's result, for all formats: what was replayed, what failed, and whether the claim is met. */
 
-import type { StepDifference, ValueDifference, Violation } from "../../step/trace.ts";
-import { addTo } from "../../util/maps.ts";
+import { addTo } from "../../base/maps.ts";
+import { plural } from "../../base/text/layout.ts";
+import type { StepDifference, ValueDifference, Violation } from "../../engine/step/trace.ts";
 import { formerModelInWords } from "../former-model.ts";
-import { plural } from "../layout.ts";
 import type { SummaryLine } from "../outcome.ts";
 import type { Expected, RunInfo } from "../run-info.ts";
 

@@ -1,10 +1,10 @@
 /** Describes what `--simulate` covered. */
 
+import { duration, grouped, listed, plural } from "../../base/text/layout.ts";
+import type { Violation } from "../../engine/step/trace.ts";
 import type { ProgressObstacle, WalkCoverage } from "../../search/methods/simulation-result.ts";
 import type { SearchResult } from "../../search/result.ts";
-import type { Violation } from "../../step/trace.ts";
 import { isTemporal } from "../lasso.ts";
-import { duration, grouped, listed, plural } from "../layout.ts";
 import type { RunInfo } from "../run-info.ts";
 import { finderFailureInWords, finderInWords } from "./finder-text.ts";
 

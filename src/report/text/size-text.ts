@@ -1,7 +1,8 @@
 /** Says what makes a model large. */
+
+import { columns, grouped, plural } from "../../base/text/layout.ts";
+import type { Place } from "../../engine/step/trace.ts";
 import type { Census } from "../../search/result.ts";
-import type { Place } from "../../step/trace.ts";
-import { columns, grouped, plural } from "../layout.ts";
 
 /** `placeOf` returns the declaration of an action. */
 export function sizeInWords(census: Census, placeOf: (action: string) => Place | null): string {

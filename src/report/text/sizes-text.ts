@@ -1,6 +1,6 @@
 /** The words for the rows of several sizes. No sentence joins the bounds of two rows. */
-import { grouped, hang, listed, plural } from "../layout.ts";
-import { logLine } from "../printable.ts";
+import { grouped, hang, listed, plural } from "../../base/text/layout.ts";
+import { logLine } from "../../base/text/printable.ts";
 import type { SizeRow, Sizes } from "../sizes.ts";
 
 /** The outcome and the count share this width. */

@@ -1,6 +1,7 @@
 /** Names the Spark application of a search, and the executors that it lost. */
+
+import { plural } from "../../base/text/layout.ts";
 import type { LostExecutor, SearchResult } from "../../search/result.ts";
-import { plural } from "../layout.ts";
 
 export function sparkInWords({ spark }: Pick<SearchResult, "spark">): string[] {
   if (spark === undefined) return [];

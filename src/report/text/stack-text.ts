@@ -1,7 +1,8 @@
 /** The stack of a throw as text: the place and the source line of each of the spec's own frames. */
-import type { StackFrame, Violation } from "../../step/trace.ts";
+
+import { logLine } from "../../base/text/printable.ts";
+import type { StackFrame, Violation } from "../../engine/step/trace.ts";
 import { library } from "../notation.ts";
-import { logLine } from "../printable.ts";
 
 const FRAMES_MAX = 10;
 

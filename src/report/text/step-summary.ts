@@ -1,6 +1,6 @@
 /** Short texts about the steps of a trace, for tables, diagrams and SARIF code flows. */
 
-import type { TraceStep, Violation } from "../../step/trace.ts";
+import type { TraceStep, Violation } from "../../engine/step/trace.ts";
 import { format, MESSAGE_WORDS } from "../itf.ts";
 import { inNotation } from "../notation.ts";
 import type { RunInfo } from "../run-info.ts";

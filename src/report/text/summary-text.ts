@@ -1,9 +1,9 @@
 /** The labelled lines at the end of a text report. Every kind of result has them in one order, with the verdict last. */
 
+import { bytes, duration, grouped, plural } from "../../base/text/layout.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { conclusionOf } from "../conclusion.ts";
 import { setsInWords } from "../counts.ts";
-import { bytes, duration, grouped, plural } from "../layout.ts";
 import { notesInWords } from "../notes.ts";
 import { type Expected, type RunInfo, usersCommand } from "../run-info.ts";
 import { adviceInWords, claimParagraphs } from "./claim-text.ts";

@@ -3,8 +3,8 @@
  * show these lines, and do not word a result themselves. test/report/conclusion.test.ts compares them with the text.
  */
 
+import { groups } from "../../base/maps.ts";
 import type { SearchResult } from "../../search/result.ts";
-import { groups } from "../../util/maps.ts";
 import { conclusionOf } from "../conclusion.ts";
 import { type NoteLine, notesInWords, notesWithFailure } from "../notes.ts";
 import { leadOf, type Outcome, type SummaryLine, withoutParagraph } from "../outcome.ts";

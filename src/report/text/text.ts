@@ -3,11 +3,11 @@
  * the command. The verbose form adds every parameter, every change in a trace, and a table of the properties.
  */
 
+import { columns, hang, keepingWhole, plural } from "../../base/text/layout.ts";
+import { logLine } from "../../base/text/printable.ts";
 import type { ToleratedStall } from "../../search/methods/simulation-result.ts";
 import type { PropertyResult, SearchResult } from "../../search/result.ts";
 import { judgementOf } from "../conclusion.ts";
-import { columns, hang, keepingWhole, plural } from "../layout.ts";
-import { logLine } from "../printable.ts";
 import type { Expected, RunInfo } from "../run-info.ts";
 import { propertyVerdict, undecidedInWords } from "./coverage-text.ts";
 import { tracesOf } from "./findings.ts";

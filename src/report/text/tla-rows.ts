@@ -1,5 +1,5 @@
 /** Lays out states and changes of a TLA+ spec as rows. Its variables are often large, and have records as keys. */
-import type { Itf, ItfState, TraceStep } from "../../step/trace.ts";
+import type { Itf, ItfState, TraceStep } from "../../engine/step/trace.ts";
 import { format, listItems, mapEntries, recordFields, setMembers } from "../itf.ts";
 
 /** A path with more characters than this is split between the two columns; see `narrowRow`. */

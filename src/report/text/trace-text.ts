@@ -1,5 +1,8 @@
 /** A counterexample as text: what each step did and changed, and why the property failed at the end. */
 
+import { groups } from "../../base/maps.ts";
+import { capital, columns, hang, hangProse, plural } from "../../base/text/layout.ts";
+import { logLine } from "../../base/text/printable.ts";
 import {
   type Ending,
   type Itf,
@@ -8,8 +11,7 @@ import {
   type TraceMessage,
   type TraceStep,
   type Violation,
-} from "../../step/trace.ts";
-import { groups } from "../../util/maps.ts";
+} from "../../engine/step/trace.ts";
 import { broadcasts, namesText } from "../broadcasts.ts";
 import { type Change, changesBesideMessages, isSetChange, itemTexts, staysInNetwork } from "../changes.ts";
 import {
@@ -23,11 +25,9 @@ import {
   setMembers,
 } from "../itf.ts";
 import { afterLast, fairRows, loopText, NO_FAIR_ACTION, repeats } from "../lasso.ts";
-import { capital, columns, hang, hangProse, plural } from "../layout.ts";
 import { deliveryText, isOfView } from "../library.ts";
 import { nodeTables } from "../node-table.ts";
 import { inNotation, library, namesNetworks, notation } from "../notation.ts";
-import { logLine } from "../printable.ts";
 import type { RunInfo } from "../run-info.ts";
 import { deliveriesToStale } from "../stale-reads.ts";
 import { differingStep, hasEvidence, storyOf } from "../story.ts";

@@ -1,16 +1,16 @@
 /** The sentences that faults and rounds without a limit add to a report. */
 
+import { hang, listed } from "../../base/text/layout.ts";
+import { NOTHING_FOUND } from "../../engine/objections/objection.ts";
+import type { Violation } from "../../engine/step/trace.ts";
 import { stopTraits } from "../../engine/stop.ts";
-import { NOTHING_FOUND } from "../../plan/objection.ts";
 import {
   addedInWords,
   type SearchResult,
   type StandardFaultName,
   UNDECLARED_ROUNDS,
 } from "../../search/result.ts";
-import type { Violation } from "../../step/trace.ts";
 import { coversNothing, judgementOf } from "../conclusion.ts";
-import { hang, listed } from "../layout.ts";
 import type { RunInfo } from "../run-info.ts";
 import type { Paragraph } from "./labels.ts";
 import { isOfRefuting } from "./trace-origin.ts";

@@ -1,15 +1,15 @@
 /** The verdict as a sentence, for all report formats. It never claims more than "holds" within named bounds. */
 
+import { bytes, capital, grouped, listed, plural, unbroken } from "../../base/text/layout.ts";
+import { inLine } from "../../base/text/printable.ts";
+import { isOfProperty, type Violation } from "../../engine/step/trace.ts";
 import type { Finding } from "../../search/methods/simulation-result.ts";
 import type { PropertyResult, SearchResult } from "../../search/result.ts";
-import { isOfProperty, type Violation } from "../../step/trace.ts";
 import { assumedInWords, switchedOffInWords } from "../assumptions.ts";
 import { type ConclusionKind, conclusionOf, lacksTemporal, onlyAssumes } from "../conclusion.ts";
 import { formerModelInWords } from "../former-model.ts";
 import { isTemporal, loopText } from "../lasso.ts";
-import { bytes, capital, grouped, listed, plural, unbroken } from "../layout.ts";
 import { failingNotes } from "../notes.ts";
-import { inLine } from "../printable.ts";
 import { isLeftOut, REFINES, type RunInfo, reduceOption } from "../run-info.ts";
 import { oneOfEachGroup } from "../shortcuts.ts";
 import { causesInWords } from "./findings.ts";

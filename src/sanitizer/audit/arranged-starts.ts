@@ -1,10 +1,11 @@
 /** Tests the claim behind `arrange`: another order of the ids would only rename the initial states. */
+
+import { renamed, startsOf, swapOf } from "../../engine/step/starts.ts";
+import { type Parts, Stepper } from "../../engine/step/stepper.ts";
 import { otherOrder } from "../../spec/model/arrange.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { note } from "../../spec/notes.ts";
 import { type IdSet, membersOf, PERMUTED_MAX, permutationsOf } from "../../spec/values/ids.ts";
-import { renamed, startsOf, swapOf } from "../../step/starts.ts";
-import { type Parts, Stepper } from "../../step/stepper.ts";
 
 /**
  * Makes a note if another order gives a new initial state, because the spec also singles out an id in another way.

@@ -3,6 +3,7 @@
  * other audited-*.ts files implement it for each kind of function.
  */
 
+import { cached } from "../../base/maps.ts";
 import type { Engine } from "../../engine/engine.ts";
 import { type Read, SHAPE } from "../../engine/evaluation/observe.ts";
 import { mapped } from "../../engine/mapped.ts";
@@ -10,7 +11,6 @@ import type { PartStore } from "../../engine/parts/part-store.ts";
 import { avalanche, equalWords } from "../../engine/parts/words.ts";
 import { KEY_POSITION, keyOfField } from "../../engine/split/key-reads.ts";
 import type { Renaming } from "../../engine/symmetry/renamings.ts";
-import { cached } from "../../util/maps.ts";
 import type { NamePattern } from "./name-pattern.ts";
 
 export type AuditContext = ReturnType<typeof auditContext>;

@@ -3,11 +3,11 @@
 import type { Engine } from "../../engine/engine.ts";
 import type { IdleSteps } from "../../engine/idle/idle-steps.ts";
 import { isOfFaults } from "../../engine/ignore/ignore-off.ts";
+import { type Parts, type PropertyInstance, Stepper, type Successor } from "../../engine/step/stepper.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Mailbox } from "../../spec/state/state-variable.ts";
 import { show } from "../../spec/values/show.ts";
-import { type Parts, type PropertyInstance, Stepper, type Successor } from "../../step/stepper.ts";
 import { CopyValues } from "./cross-check-values.ts";
 
 const UNREPORTED = "but the search did not report it";

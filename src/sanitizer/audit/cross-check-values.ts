@@ -2,8 +2,8 @@
 
 import type { Engine } from "../../engine/engine.ts";
 import type { Codec } from "../../engine/parts/codec.ts";
+import type { Parts } from "../../engine/step/stepper.ts";
 import type { Model } from "../../spec/model/model.ts";
-import type { Parts } from "../../step/stepper.ts";
 
 const VALUE_BYTES_MAX = 2 ** 20;
 

@@ -14,11 +14,11 @@ import { ContentHashes } from "../../engine/content-hashes.ts";
 import type { Engine } from "../../engine/engine.ts";
 import { CapacityError } from "../../engine/parts/capacity-error.ts";
 import { avalanche } from "../../engine/parts/words.ts";
+import { Stepper } from "../../engine/step/stepper.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
 import { swapsOf } from "../../engine/symmetry/renamings.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { Stepper } from "../../step/stepper.ts";
 import { type Disagreement, StateCheck } from "./cross-check-state.ts";
 import type { CopyValues } from "./cross-check-values.ts";
 

@@ -1,12 +1,12 @@
 /** Tests the claims of `m.ignore` on the observations of one worker. ignored-audit.ts lists the claims. */
 
+import { cached } from "../../base/maps.ts";
 import type { Engine } from "../../engine/engine.ts";
 import type { Link } from "../../engine/ignore/ignored.ts";
 import type { Renaming } from "../../engine/symmetry/renamings.ts";
 import { FalseIgnoreError, type RuleError } from "../../spec/errors.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { show } from "../../spec/values/show.ts";
-import { cached } from "../../util/maps.ts";
 import type { Choice, ChosenValues } from "./chosen-values.ts";
 import type { TriedDelivery, TryDelivery } from "./ignored-deliveries.ts";
 import type { IgnoredLooks, Look, Missing } from "./ignored-looks.ts";

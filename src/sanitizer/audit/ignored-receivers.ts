@@ -1,7 +1,7 @@
 /** The values and changes that one worker has seen in the receivers of `m.ignore`; see ignored-audit.ts. */
 
+import { cached } from "../../base/maps.ts";
 import type { Engine } from "../../engine/engine.ts";
-import { cached } from "../../util/maps.ts";
 import type { ChosenValues } from "./chosen-values.ts";
 
 /** A change of a receiver's variable, and the action that made it, if known. */

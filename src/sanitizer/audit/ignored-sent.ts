@@ -1,4 +1,6 @@
 /** Lists the messages of a network for ignored-audit.ts, each with the reasons why an action must consume it. */
+
+import { addTo } from "../../base/maps.ts";
 import type { IgnoredMessages, Link } from "../../engine/ignore/ignored.ts";
 import { NOTE_TAGS } from "../../engine/parts/note-tags.ts";
 import type { PartStore } from "../../engine/parts/part-store.ts";
@@ -7,7 +9,6 @@ import { locateMessage } from "../../spec/state/messages.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Addressed } from "../../spec/state/variables.ts";
 import { show } from "../../spec/values/show.ts";
-import { addTo } from "../../util/maps.ts";
 import type { TriedDelivery } from "./ignored-deliveries.ts";
 
 /** The id of a message, and the link that it is sent on. */

@@ -44,7 +44,7 @@ export function probing(probes: BranchProbe[]): Rule {
         const code = extentOf({ start: nodes[0].start, end: nodes.at(-1)!.end });
         probes.push({ code, condition: condition && extentOf(condition) });
       }
-      // The URL is written in pieces, because src/build/pack.js would otherwise replace it.
+      // The URL is written in pieces, because scripts/build/pack.js would otherwise replace it.
       const log = `${RUNTIME}.branchLog(${["import", "meta", "url"].join(".")})`;
       edits.append(`var __branchLog; function ${RAN}(index) { (__branchLog ??= ${log})(index); }`);
     },

@@ -2,7 +2,7 @@
  * Passes the members that the spec's own code reads to sanitizer/runtime/members.ts, which refuses an unknown field, the
  * `length` or `[k]` of a collection, and a method that is not called. A read that expects a missing member is exempt.
  */
-import { cached } from "../../util/maps.ts";
+import { cached } from "../../base/maps.ts";
 import { isWritten, RUNTIME, tokenAfter, wrapObjectOf } from "./hooks.ts";
 import { keyName, type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";

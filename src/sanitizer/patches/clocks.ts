@@ -9,6 +9,7 @@
 import crypto from "node:crypto";
 import { syncBuiltinESMExports } from "node:module";
 import { isImmutable } from "immutable";
+import { specScope } from "../../base/spec-scope.ts";
 import { proxyOf } from "../../engine/evaluation/record-proxy.ts";
 import { currentAttempt } from "../../engine/identity/comparisons.ts";
 import { isCompound, isObject } from "../../engine/identity/same.ts";
@@ -18,7 +19,6 @@ import { hasBundle } from "../../spec/source-facts.ts";
 import { State } from "../../spec/state/state.ts";
 import { StateVariable } from "../../spec/state/state-variable.ts";
 import { isId } from "../../spec/values/ids.ts";
-import { specScope } from "../../util/spec-scope.ts";
 
 type Method = (...given: never[]) => unknown;
 

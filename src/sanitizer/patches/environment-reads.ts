@@ -6,8 +6,8 @@
  */
 import { existsSync, readFileSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
-import { appendScratch } from "../../files/scratch.ts";
-import { specScope } from "../../util/spec-scope.ts";
+import { appendScratch } from "../../base/files/scratch.ts";
+import { specScope } from "../../base/spec-scope.ts";
 
 /** Logged when the spec lists all variables. No variable can have this name. */
 export const ALL_NAMES = "=";

@@ -18,8 +18,8 @@
  *
  * The patches of `console` and `process.env`, and the last row, belong to one spec. The others stay in the thread.
  *
- * Outside this folder, conform/lift.ts wraps dscheck's own `State.within`. Three files add globals for the code that is
- * inserted into a spec: sanitizer/outer-changes.ts, sanitizer/lint/findings.ts and mutate/search.ts.
+ * Outside this folder, real-code/conform/lift.ts wraps dscheck's own `State.within`. Three files add globals for the code that is
+ * inserted into a spec: sanitizer/outer-changes.ts, sanitizer/lint/findings.ts and changes/mutate/search.ts.
  */
 import { providePatches } from "../../spec/patch-hooks.ts";
 import { watchOrderReads } from "./order-reads.ts";

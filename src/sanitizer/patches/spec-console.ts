@@ -1,9 +1,9 @@
 /** Patches `console` and `process.exit` in the threads that run a spec. */
 import { Console } from "node:console";
 import { Collection, isKeyed, isList, isRecord, isSet, isStack, Record } from "immutable";
+import { specScope } from "../../base/spec-scope.ts";
 import { SpecError } from "../../spec/errors.ts";
 import { INSPECT, isPrinting } from "../../spec/values/printing.ts";
-import { specScope } from "../../util/spec-scope.ts";
 
 type Inspect = (value: unknown, options: unknown) => string;
 

@@ -1,8 +1,8 @@
 /** Patches the methods of Immutable.js that make an updated value. */
 import { Map as ImmutableMap, Set as ImmutableSet, List, OrderedMap, Record } from "immutable";
+import { specScope } from "../../base/spec-scope.ts";
 import { currentAttempt } from "../../engine/identity/comparisons.ts";
 import { watchingDefault } from "../../spec/equal-defaults.ts";
-import { specScope } from "../../util/spec-scope.ts";
 
 /** Makes `update` and `updateIn` detect a result that equals the default (spec/equal-defaults.ts). */
 export function watchDefaults(): void {

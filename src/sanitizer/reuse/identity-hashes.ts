@@ -3,7 +3,7 @@
  * If a spec declares its model in that order, all its threads must begin with the same count. The counter cannot be reset.
  */
 import { hash } from "immutable";
-import { specScope } from "../../util/spec-scope.ts";
+import { specScope } from "../../base/spec-scope.ts";
 
 /** Retires this thread as soon as the counter advances. Call it once. */
 export function watchIdentityHashes(): void {

@@ -16,7 +16,7 @@ const HARMLESS_GLOBALS: ReadonlySet<string> = new Set([...WATCHED_GLOBALS, "cons
 const REFLECTIVE: ReadonlySet<string | null> = new Set(["constructor", "__proto__", "getPrototypeOf"]);
 
 export const selfContained: Rule = (module) => {
-  // The first line is the banner that declares `require` (load/compile.ts).
+  // The first line is the banner that declares `require` (check/load/compile.ts).
   const bannerEnd = module.text.indexOf("\n");
   const doubtIf = (isDoubtful: boolean, { start }: { readonly start: number }): void => {
     if (isDoubtful && start > bannerEnd) module.found.isSelfContained = false;

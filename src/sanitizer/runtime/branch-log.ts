@@ -1,7 +1,7 @@
 /** Records which branches of a spec have run (lint/branch-probes.ts). All threads append to one file beside the bundle. */
 import { existsSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { appendScratch } from "../../files/scratch.ts";
+import { appendScratch } from "../../base/files/scratch.ts";
 
 const logOf = (bundleFile: string): string => `${bundleFile}.branches`;
 

@@ -3,6 +3,7 @@
  * value, because the update is then lost. Each hook returns the result unchanged.
  */
 import { isCollection, isImmutable, isKeyed, isList, isRecord, isSet, isStack } from "immutable";
+import { specScope } from "../../base/spec-scope.ts";
 import { currentAttempt, isValue } from "../../engine/identity/comparisons.ts";
 import { haveSameContent, isObject } from "../../engine/identity/same.ts";
 import { RuleError } from "../../spec/errors.ts";
@@ -10,7 +11,6 @@ import { allOf, everyStateIn } from "../../spec/state/outcomes.ts";
 import { type Outcome, State } from "../../spec/state/state.ts";
 import { Unordered } from "../../spec/values/unordered.ts";
 import { isValueObject } from "../../spec/values/value.ts";
-import { specScope } from "../../util/spec-scope.ts";
 
 /** The operands of a call whose result is checked. */
 interface Box {

@@ -2,8 +2,8 @@
 import { createRequire, isBuiltin } from "node:module";
 import { dirname } from "node:path";
 import { pathToFileURL } from "node:url";
-import { cached } from "../../util/maps.ts";
-import { specScope } from "../../util/spec-scope.ts";
+import { cached } from "../../base/maps.ts";
+import { specScope } from "../../base/spec-scope.ts";
 
 interface Place {
   readonly filename: string;

@@ -1,8 +1,9 @@
 /** Follows a plan in the thread that evaluates the spec. There, an attempt reports its objection by throwing an error. */
-import { nextPlan, REFUSED } from "../../plan/next-plan.ts";
-import type { Reason } from "../../plan/objection.ts";
-import type { Plan } from "../../plan/plan.ts";
+
+import type { Reason } from "../../engine/objections/objection.ts";
 import { failureOf } from "../failure-of.ts";
+import { nextPlan, REFUSED } from "../plan/next-plan.ts";
+import type { Plan } from "../plan/plan.ts";
 import { objectionOfFailure } from "./outcome.ts";
 
 /** The objections after which a search keeps more of the messages that `m.ignore` drops. */

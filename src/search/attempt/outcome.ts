@@ -1,5 +1,5 @@
 /** How one attempt ends. The main thread imports this file, so it must not load the engine. */
-import type { Objection } from "../../plan/objection.ts";
+import type { Objection } from "../../engine/objections/objection.ts";
 import type { SearchFailure, Unjudged } from "../result.ts";
 
 /** The error that has ended a worker's search. If `objection` is set, the spec may be fine. */

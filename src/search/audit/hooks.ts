@@ -6,7 +6,6 @@ import { RESTART_PLACE } from "../../engine/ignore/ignore-watch.ts";
 import type { Learner } from "../../engine/ignore/learner.ts";
 import { STOP, stopTraits } from "../../engine/stop.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
-import { splitsOf } from "../../plan/plan.ts";
 import { auditArrangement } from "../../sanitizer/audit/arranged-starts.ts";
 import { Audit } from "../../sanitizer/audit/audit.ts";
 import { AuditPlan } from "../../sanitizer/audit/audit-plan.ts";
@@ -17,6 +16,7 @@ import type { Model } from "../../spec/model/model.ts";
 import { BFS } from "../bfs/control.ts";
 import { initialStates } from "../bfs/initial-states.ts";
 import type { SearchOptions } from "../options.ts";
+import { splitsOf } from "../plan/plan.ts";
 import type { Outcomes } from "../result-data.ts";
 import { AUDIT } from "./control.ts";
 

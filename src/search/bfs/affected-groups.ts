@@ -6,10 +6,11 @@
  * The groups that a step affects form a bit mask, so groups are handled in "sections" of 32. This is a closure, so that
  * V8 compiles its arrays as constants; see engine/loop/loop.ts.
  */
+
+import { cached } from "../../base/maps.ts";
 import { type Batch, fixedWords } from "../../engine/loop/batch.ts";
 import type { CheckGroup } from "../../engine/properties/check-groups.ts";
 import type { StateTable } from "../../engine/state-table.ts";
-import { cached } from "../../util/maps.ts";
 import type { ProjectedParts } from "./projected-parts.ts";
 import { ASKED_MAX, createRecentAnswers } from "./recent-answers.ts";
 

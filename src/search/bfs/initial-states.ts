@@ -6,11 +6,11 @@ import {
   storing,
 } from "../../engine/evaluation/evaluate-spec.ts";
 import type { PartStore } from "../../engine/parts/part-store.ts";
+import { type Parts, type PropertyInstance, Stepper } from "../../engine/step/stepper.ts";
 import { SpecError } from "../../spec/errors.ts";
 import { initializerName } from "../../spec/model/wording.ts";
 import type { Outcome, State } from "../../spec/state/state.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
-import { type Parts, type PropertyInstance, Stepper } from "../../step/stepper.ts";
 
 /**
  * Returns the initial states as part ids, in the spec's order. The audit sets `reversed`: the collections that are

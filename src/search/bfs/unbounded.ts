@@ -6,9 +6,9 @@
  * runs in one thread and only reads stored states, so it does not slow the search loop.
  */
 import { isCollection, isList, isRecord } from "immutable";
+import { cached } from "../../base/maps.ts";
 import type { Channel, Mailbox, StateVariable } from "../../spec/state/state-variable.ts";
 import { isValueObject } from "../../spec/values/value.ts";
-import { cached } from "../../util/maps.ts";
 
 export interface StoredStates {
   readonly variables: readonly StateVariable[];

@@ -1,10 +1,11 @@
 /** Computes what the VIEW of a TLA+ spec shows of a state. Each worker has its own caches. */
+
+import { cached } from "../../base/maps.ts";
 import type { Engine } from "../../engine/engine.ts";
 import { PartCache } from "../../engine/parts/part-cache.ts";
 import { avalanche, hashOfText } from "../../engine/parts/words.ts";
 import { EvaluationError, messageOf } from "../../spec/errors.ts";
 import type { View } from "../../spec/model/front-end.ts";
-import { cached } from "../../util/maps.ts";
 
 /** The size of each of the two generations of the cache of items, in characters. */
 const CACHED_MAX = 2 ** 24;

@@ -2,11 +2,12 @@
  * Counts where the states of a large search come from: its variables, their fields, and its messages. It only reads stored
  * states, and runs in the serial section. It counts hashes in whole levels, so two runs may differ by a few values.
  */
+
+import { cached, groups } from "../../base/maps.ts";
 import type { Engine } from "../../engine/engine.ts";
 import { avalanche } from "../../engine/parts/words.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
-import { cached, groups } from "../../util/maps.ts";
 import type { Census, CountedVariable } from "./census-data.ts";
 import type { Senders } from "./senders.ts";
 

@@ -11,8 +11,8 @@ import { closeSync, openSync, readdirSync, readFileSync, readSync, statSync } fr
 import { endianness } from "node:os";
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
-import { removeIfEmpty } from "../../files/store.ts";
-import { FORMATS } from "../../formats.ts";
+import { removeIfEmpty } from "../../base/files/store.ts";
+import { FORMATS } from "../../base/formats.ts";
 import type { Remark } from "../../spec/model/front-end.ts";
 import { numberInName } from "../disk/state-files.ts";
 import { type Checkpoint, CheckpointError, type StoredSearch } from "./checkpoint.ts";
@@ -43,7 +43,7 @@ export interface PlanMarks {
 export interface Manifest extends PlanMarks {
   readonly format: number;
   readonly diskFormat: number;
-  /** See src/formats.ts. */
+  /** See src/base/formats.ts. */
   readonly engine: number;
   /** The byte order of the binary file `words`. */
   readonly endianness: string;

@@ -2,13 +2,13 @@
 
 import { endianness } from "node:os";
 import { crc32 } from "node:zlib";
+import { removeIfEmpty, type Store } from "../../base/files/store.ts";
+import { ENGINE, FORMATS } from "../../base/formats.ts";
 import { CONTROL, type SharedMemory, STATS } from "../../engine/store/memory.ts";
 import { Savepoint } from "../../engine/store/savepoint.ts";
-import { removeIfEmpty, type Store } from "../../files/store.ts";
-import { ENGINE, FORMATS } from "../../formats.ts";
-import type { Plan } from "../../plan/plan.ts";
 import { type DirectoryWatch, directoryWatch } from "../disk/directory-watch.ts";
 import { numberInName, StateFiles } from "../disk/state-files.ts";
+import type { Plan } from "../plan/plan.ts";
 import { type CheckpointSchema, storedSearch, storedWords } from "./checkpoint.ts";
 import type { PlanMarks } from "./checkpoint-file.ts";
 import { manifestText, PIECE_BYTES, readManifest, type StoredFile } from "./checkpoint-file.ts";

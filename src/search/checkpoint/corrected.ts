@@ -1,4 +1,4 @@
-/** The corrections of engine 15 that only a loaded model reveals. stored/upgrade/engine-15.ts has those that its code shows. */
+/** The corrections of engine 15 that only a loaded model reveals. check/stored-searches/upgrade/engine-15.ts has those that its code shows. */
 import type { Model } from "../../spec/model/model.ts";
 
 export function correctedIn(model: Model): string[] {

@@ -1,12 +1,12 @@
 /** The names of the files in a checkpoint's directory. dscheck touches no other file there. */
 import { randomUUID } from "node:crypto";
-import { Store } from "../../files/store.ts";
+import { Store } from "../../base/files/store.ts";
 import { STATE_FILE } from "../disk/state-files.ts";
 
 export const MANIFEST = "checkpoint.json";
 export const LOCK = "checkpoint.lock";
 
-/** The file in which a search keeps the steps of a real library (src/driver/node-graph.ts). */
+/** The file in which a search keeps the steps of a real library (src/real-code/driver/node-graph.ts). */
 export const DRIVER_STEPS = "driver-steps.txt";
 
 const FIXED = /^(?:checkpoint\.json|checkpoint\.lock|driver-steps\.txt)$/;

@@ -1,5 +1,5 @@
 /**
- * Lets a stored search continue after a goal of a packaged spec has gained ranges (src/stored/upgrade/revisions.ts).
+ * Lets a stored search continue after a goal of a packaged spec has gained ranges (src/check/stored-searches/upgrade/revisions.ts).
  *
  * Each new instance inherits the slots that the whole goal has read. This keeps the skip rule sound: if a step changes
  * none of these slots, the whole goal stays false, and so does each of its instances.

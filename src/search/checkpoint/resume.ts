@@ -85,7 +85,7 @@ function restoreEngine(context: WorkerContext, schema: CheckpointSchema, checkpo
 /**
  * Tests that a sample of the restored states are still their own representatives, and throws if one is not. The search
  * would not recognize such a state when it reaches the state again. So any change to the choice of representatives
- * requires a new ENGINE number (src/formats.ts).
+ * requires a new ENGINE number (src/base/formats.ts).
  */
 function expectRepresentatives(context: WorkerContext): void {
   const { space, memory } = context.engine;

@@ -1,6 +1,6 @@
 /** How a checkpoint stores the plan of its search. The compiler demands a row for each field of a plan. */
-import { statesMaxWithMessages } from "../../plan/next-plan.ts";
-import type { Plan } from "../../plan/plan.ts";
+import { statesMaxWithMessages } from "../plan/next-plan.ts";
+import type { Plan } from "../plan/plan.ts";
 import type { Manifest, PlanMarks } from "./checkpoint-file.ts";
 
 interface StoredField<Value> {

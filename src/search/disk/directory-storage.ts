@@ -1,8 +1,8 @@
 /** Keeps state files in a directory. Each worker has its own instance, and closes its files after use. */
 
 import { closeSync, openSync, readSync, statfsSync } from "node:fs";
-import { Store } from "../../files/store.ts";
-import { cached } from "../../util/maps.ts";
+import { Store } from "../../base/files/store.ts";
+import { cached } from "../../base/maps.ts";
 import { STATE_FILE } from "./state-files.ts";
 import { type Storage, StorageError } from "./storage.ts";
 

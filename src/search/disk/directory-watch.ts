@@ -3,11 +3,11 @@
  * up, stops the search early enough that the states in memory can still be saved.
  */
 import { statfs } from "node:fs/promises";
+import type { Store } from "../../base/files/store.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, headerOf, type SharedMemory } from "../../engine/store/memory.ts";
 import { PairTable } from "../../engine/store/pair-table.ts";
 import type { Savepoint } from "../../engine/store/savepoint.ts";
-import type { Store } from "../../files/store.ts";
 import { DISK } from "./control.ts";
 import { SPARE_BYTES } from "./disk-states.ts";
 import { HOLDS, numberInName, StateFiles } from "./state-files.ts";

@@ -12,7 +12,7 @@
  * The file works only on numbers. Source: the threaded graphs of Emerson, Sistla, "Utilizing symmetry when model
  * checking under fairness assumptions", TOPLAS 19, 1997, here without copies of states.
  */
-import { componentFinder } from "../../util/components.ts";
+import { componentFinder } from "../../base/components.ts";
 
 /** A graph in adjacency arrays. State x's steps start at firstStep[x], and its fair processes at firstProcess[x]. */
 export interface FairGraph {

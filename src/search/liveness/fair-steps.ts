@@ -8,6 +8,7 @@
  * not know how.
  */
 
+import { cached } from "../../base/maps.ts";
 import type { Engine } from "../../engine/engine.ts";
 import { boundValue, type Instance } from "../../engine/evaluation/instances.ts";
 import { EMPTY_LINK } from "../../engine/parts/part-values.ts";
@@ -16,7 +17,6 @@ import type { Permutation } from "../../engine/symmetry/permutation.ts";
 import { renamedInstancesByAction } from "../../engine/symmetry/renamings.ts";
 import type { CompiledOutcome } from "../../engine/transitions/action-evaluations.ts";
 import { RuleError, rangesNotClosed } from "../../spec/errors.ts";
-import { cached } from "../../util/maps.ts";
 
 /** The bit for "blocked by a constraint" in a bit set of bounds and budgets. */
 export const CONSTRAINT_BIT = 1 << 31;

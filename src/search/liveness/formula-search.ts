@@ -8,11 +8,11 @@
 import type { Engine } from "../../engine/engine.ts";
 import type { Check } from "../../engine/properties/check.ts";
 import type { Finding } from "../../engine/properties/findings.ts";
+import { Stepper } from "../../engine/step/stepper.ts";
+import type { Violation } from "../../engine/step/trace.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
 import type { GraphLasso } from "../../spec/model/formulas.ts";
 import type { View } from "../../spec/model/front-end.ts";
-import { Stepper } from "../../step/stepper.ts";
-import type { Violation } from "../../step/trace.ts";
 import { BFS } from "../bfs/control.ts";
 import { hasQuadrupled, takeRange } from "../bfs/levels.ts";
 import { sampleOf } from "../methods/search-kind.ts";

@@ -7,8 +7,9 @@
  * one through its first state, if that is cheap to find. Otherwise the loop repeatedly goes to the nearest step or
  * state that satisfies one more fair process, and then returns.
  */
+
+import { cached } from "../../base/maps.ts";
 import type { CheckInstance } from "../../engine/properties/check.ts";
-import { cached } from "../../util/maps.ts";
 import {
   compareSteps,
   type Path,

@@ -7,10 +7,10 @@
  */
 import { ask, supposing } from "../../engine/evaluation/evaluate-spec.ts";
 import { productOf } from "../../engine/evaluation/instances.ts";
+import { fairnessOf, lacksFairness } from "../../engine/step/lasso-check.ts";
+import { readerOf, type Stepper } from "../../engine/step/stepper.ts";
+import type { Violation } from "../../engine/step/trace.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
-import { fairnessOf, lacksFairness } from "../../step/lasso-check.ts";
-import { readerOf, type Stepper } from "../../step/stepper.ts";
-import type { Violation } from "../../step/trace.ts";
 import { type FairGraph, fairComponents, type Renamings, type Sought } from "./fair-components.ts";
 import { NO_PROCESS, type SmallGraph, smallGraphOf } from "./small-graph.ts";
 

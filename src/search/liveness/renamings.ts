@@ -1,7 +1,7 @@
 /** Memoizes how permutations compose, and how they map processes and the instances of a property. */
 
+import { cached } from "../../base/maps.ts";
 import type { Permutation, ScalarsetMembers } from "../../engine/symmetry/permutation.ts";
-import { cached } from "../../util/maps.ts";
 import type { Renamings } from "./fair-components.ts";
 import type { FairSteps } from "./fair-steps.ts";
 import type { Nodes, TemporalProperty } from "./nodes.ts";

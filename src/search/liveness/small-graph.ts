@@ -1,8 +1,9 @@
 /** Builds the whole state graph of a small model with the spec's own functions, and without symmetry. */
+
+import { cached } from "../../base/maps.ts";
+import { processKey } from "../../engine/step/lasso-check.ts";
+import type { Parts, Stepper } from "../../engine/step/stepper.ts";
 import type { ActionDefinition } from "../../spec/model/definitions.ts";
-import { processKey } from "../../step/lasso-check.ts";
-import type { Parts, Stepper } from "../../step/stepper.ts";
-import { cached } from "../../util/maps.ts";
 
 /** These limits keep the work to about a second. They are counts, so that the result does not depend on the machine. */
 const STATES_MAX = 2_000;

@@ -2,11 +2,11 @@
 
 import type { Engine } from "../../engine/engine.ts";
 import type { Finding } from "../../engine/properties/findings.ts";
+import { endingOf, type LassoTrace } from "../../engine/step/lasso-check.ts";
+import { boundText } from "../../engine/step/step-text.ts";
+import { Stepper } from "../../engine/step/stepper.ts";
+import type { Violation } from "../../engine/step/trace.ts";
 import { CONTROL, STATS, total } from "../../engine/store/memory.ts";
-import { endingOf, type LassoTrace } from "../../step/lasso-check.ts";
-import { boundText } from "../../step/step-text.ts";
-import { Stepper } from "../../step/stepper.ts";
-import type { Violation } from "../../step/trace.ts";
 import { BFS } from "../bfs/control.ts";
 import { hasQuadrupled, rangeOf, takeRange } from "../bfs/levels.ts";
 import { kindOf } from "../methods/search-kind.ts";

@@ -2,6 +2,8 @@
  * Builds the graph on which the temporal formulas of TLA+ are decided, from memoized evaluations of actions. One worker
  * builds it while the others wait. It uses no symmetry, because a formula may refer to one member of a symmetry set.
  */
+
+import { cached } from "../../base/maps.ts";
 import type { Engine } from "../../engine/engine.ts";
 import { ask } from "../../engine/evaluation/evaluate-spec.ts";
 import type { Instance } from "../../engine/evaluation/instances.ts";
@@ -11,7 +13,6 @@ import { IntList } from "../../spec/int-list.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { GraphLasso, StateGraph } from "../../spec/model/formulas.ts";
 import type { View } from "../../spec/model/front-end.ts";
-import { cached } from "../../util/maps.ts";
 import { initialStates } from "../bfs/initial-states.ts";
 import { viewKeys } from "../bfs/view-keys.ts";
 import { HashIndex } from "../hash-index.ts";

@@ -4,6 +4,8 @@
  *
  * Each worker watches its own evaluations, so a very short search with several workers may miss the pattern.
  */
+
+import { groups } from "../../base/maps.ts";
 import type { Engine } from "../../engine/engine.ts";
 import {
   type CompiledOutcome,
@@ -11,7 +13,6 @@ import {
   writesOf,
 } from "../../engine/transitions/action-evaluations.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
-import { groups } from "../../util/maps.ts";
 import { REDUCE } from "./reduce-control.ts";
 
 /** A broadcast reaches all other nodes, and at least this many. */

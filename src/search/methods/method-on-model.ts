@@ -1,9 +1,9 @@
 /** The method that a plan has on a loaded model. */
 
-import { type Method, type RoundsOfModel, reducedMethod } from "../../plan/plan.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { unlimitedRoundsOf } from "../../spec/rounds.ts";
 import type { SearchOptions } from "../options.ts";
+import { type Method, type RoundsOfModel, reducedMethod } from "../plan/plan.ts";
 import { hasTrait } from "./search-kind.ts";
 
 export function methodOn(model: Model, options: SearchOptions): Method {

@@ -2,8 +2,9 @@
  * The kind of a search says which program its workers run. It follows from the plan's method. A method that consists of
  * several programs also needs a task, which names one of them and has its input.
  */
-import type { Method, Plan } from "../../plan/plan.ts";
+
 import type { Dump, Walks } from "../../spec/model/ordered.ts";
+import type { Method, Plan } from "../plan/plan.ts";
 
 export type Task = SampleKind | GuidedKind | WalkBatchKind | OrderedKind | TlcWalksKind;
 

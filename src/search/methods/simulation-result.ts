@@ -1,5 +1,5 @@
 /** The parts of a result that only a simulation has, as plain data. */
-import type { Violation } from "../../step/trace.ts";
+import type { Violation } from "../../engine/step/trace.ts";
 
 /** A finding of the kind "no-progress" that does not affect the verdict. */
 export interface ToleratedStall {

@@ -1,4 +1,4 @@
-import { appendOutput, writeOutput } from "../../files/outputs.ts";
+import { appendOutput, writeOutput } from "../../base/files/outputs.ts";
 import type { Write } from "../../spec/model/ordered.ts";
 import { StorageError } from "../disk/storage.ts";
 

@@ -1,8 +1,8 @@
 /** Reports a violation of a TLA+ spec in place of an error that follows it. src/tla/run/before-error.ts has the rule. */
 
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
+import type { TraceStep } from "../../engine/step/trace.ts";
 import type { Model } from "../../spec/model/model.ts";
-import type { TraceStep } from "../../step/trace.ts";
 import { kindOf } from "../methods/search-kind.ts";
 import type { SearchOptions } from "../options.ts";
 import type { Explained } from "../trace/counterexample.ts";

@@ -1,6 +1,7 @@
 /** Runs the ordered search of a TLA+ spec (src/tla/run) within the limits, and converts its result to Outcomes. */
 
 import type { Engine } from "../../engine/engine.ts";
+import { isOfProperty, type Violation } from "../../engine/step/trace.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, STATS } from "../../engine/store/memory.ts";
 import type { SourceLocation } from "../../spec/call-site.ts";
@@ -8,7 +9,6 @@ import { SpecError } from "../../spec/errors.ts";
 import { appliedView } from "../../spec/model/front-end.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Counts, OrderedOptions, OrderedResult } from "../../spec/model/ordered.ts";
-import { isOfProperty, type Violation } from "../../step/trace.ts";
 import type { Task } from "../methods/search-kind.ts";
 import { isDepthFirst, sampleOf } from "../methods/search-kind.ts";
 import type { SearchOptions } from "../options.ts";

@@ -1,12 +1,12 @@
 /** Converts a finding of the ordered search into a Violation. */
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
+import { failedProperties } from "../../engine/step/evaluate.ts";
+import { NO_MESSAGES } from "../../engine/step/step-text.ts";
+import { type Parts, Stepper } from "../../engine/step/stepper.ts";
+import type { TraceStep, Violation } from "../../engine/step/trace.ts";
+import { traceStep, withRelevance } from "../../engine/step/trace-step.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { type OrderedFinding, takesStepsBeforeError } from "../../spec/model/ordered.ts";
-import { failedProperties } from "../../step/evaluate.ts";
-import { NO_MESSAGES } from "../../step/step-text.ts";
-import { type Parts, Stepper } from "../../step/stepper.ts";
-import type { TraceStep, Violation } from "../../step/trace.ts";
-import { traceStep, withRelevance } from "../../step/trace-step.ts";
 
 export function violationOf(model: Model, finding: OrderedFinding): Violation {
   return withReplay(model, plainViolationOf(finding));

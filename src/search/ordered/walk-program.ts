@@ -1,8 +1,8 @@
 /** A worker's program for `dscheck tlc -simulate`. All workers walk, and then the first one reports for all. */
 import type { Engine } from "../../engine/engine.ts";
+import type { Violation } from "../../engine/step/trace.ts";
 import { mute } from "../../sanitizer/patches/spec-console.ts";
 import { configured, type WalkerResults, type Walks } from "../../spec/model/ordered.ts";
-import type { Violation } from "../../step/trace.ts";
 import type { SearchOptions } from "../options.ts";
 import { dumpFile } from "./dump-file.ts";
 import { type OrderedReport, orderedOptions, reportOf } from "./ordered-program.ts";

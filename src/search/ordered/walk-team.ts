@@ -5,10 +5,10 @@
  * earliest violation of all is found, however the threads were scheduled.
  */
 import { BroadcastChannel, type MessagePort, receiveMessageOnPort } from "node:worker_threads";
+import { specScope } from "../../base/spec-scope.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, type SharedMemory, STATS, statsOf, total } from "../../engine/store/memory.ts";
 import type { CodedRegisters, Team } from "../../spec/model/ordered.ts";
-import { specScope } from "../../util/spec-scope.ts";
 
 /** How long slower workers may delay a result. After hours of walks, they could be many minutes behind. */
 const CATCH_UP_MS = 10_000;

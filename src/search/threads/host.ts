@@ -5,10 +5,10 @@
 import { setImmediate as immediate, setTimeout as timeout } from "node:timers/promises";
 import { getHeapStatistics } from "node:v8";
 import { parentPort, workerData } from "node:worker_threads";
+import { specScope } from "../../base/spec-scope.ts";
 import { haveBuiltInsChanged } from "../../sanitizer/reuse/built-ins.ts";
 import { areSelfContained } from "../../spec/source-facts.ts";
-import { specScope } from "../../util/spec-scope.ts";
-import { collectGarbage, freeReserved } from "../system/reserved.ts";
+import { collectGarbage, freeReserved } from "../memory/reserved.ts";
 import { Inbox } from "./inbox.ts";
 import {
   type Condition,

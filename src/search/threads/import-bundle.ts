@@ -1,6 +1,6 @@
+import { cached } from "../../base/maps.ts";
+import { specScope } from "../../base/spec-scope.ts";
 import { RELOAD } from "../../spec/call-site.ts";
-import { cached } from "../../util/maps.ts";
-import { specScope } from "../../util/spec-scope.ts";
 
 /** How many jobs of this thread have imported each URL. */
 const jobCounts = new Map<string, number>();

@@ -1,7 +1,7 @@
 /** Repeats a counterexample of a real library in new driver processes. */
 import { evaluateAction } from "../../engine/evaluation/evaluate-spec.ts";
 import { messagesFor } from "../../engine/evaluation/instances.ts";
-import { type Parts, readerOf, type Stepper, type Successor } from "../../step/stepper.ts";
+import { type Parts, readerOf, type Stepper, type Successor } from "../../engine/step/stepper.ts";
 
 /** `failedAction`: the ordinal of the action that throws in the state `end`, or null. */
 export function expectSameOnFreshNodes(

@@ -4,10 +4,10 @@
  */
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
 import type { Finding } from "../../engine/properties/findings.ts";
+import { causesOf } from "../../engine/step/causes.ts";
+import { Stepper } from "../../engine/step/stepper.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
-import { causesOf } from "../../step/causes.ts";
-import { Stepper } from "../../step/stepper.ts";
 import { initialStates } from "../bfs/initial-states.ts";
 import { rangeOf, takeLevel, takeRange } from "../bfs/levels.ts";
 import type { WorkerContext } from "../context.ts";
@@ -111,7 +111,7 @@ export function traceContext({ engine, disk, isOnDisk, resultData, audit }: Work
   };
 }
 
-/** Reports the causes of this worker's violations (step/causes.ts). If the analysis throws, it reports none. */
+/** Reports the causes of this worker's violations (engine/step/causes.ts). If the analysis throws, it reports none. */
 export function reportCauses({ engine, failed, reporter }: WorkerContext): void {
   for (const { place, path } of failed) {
     const causes = supposing(() => causesOf(new Stepper(engine.values.declared), path));

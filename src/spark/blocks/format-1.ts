@@ -1,5 +1,5 @@
 /**
- * Converts the blocks of format 1 (src/formats.ts). Their layout, in little-endian words: the state count, part count
+ * Converts the blocks of format 1 (src/base/formats.ts). Their layout, in little-endian words: the state count, part count
  * and slot count; the state variable of each part; the end offset of each part; the bytes of all parts, padded to a
  * word. The states follow, as rows of indices into the parts, with 1, 2 or 4 bytes per index.
  */

@@ -11,7 +11,7 @@
  * Each section is padded to a word. Numbers are little-endian, so a big-endian machine fails on the marker.
  */
 
-/** A block of format 1 (src/formats.ts) has its part count here, which is positive. */
+/** A block of format 1 (src/base/formats.ts) has its part count here, which is positive. */
 const MARKER = -2;
 
 const SECTIONS_AT = 3;

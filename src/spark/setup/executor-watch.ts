@@ -2,9 +2,10 @@
  * Follows the executors of a search. It records the lost ones, and tests that each new one sees the storage. An executor
  * with its own directory at that path would write a part of a level where no other machine finds it.
  */
+
+import { EXIT, oneLine, UserError } from "../../base/errors.ts";
 import { lossInWords } from "../../report/text/spark-text.ts";
 import type { LostExecutor } from "../../search/result.ts";
-import { EXIT, oneLine, UserError } from "../../system/errors.ts";
 import type { Driver, Notify } from "./executors.ts";
 
 export interface ListedExecutor {

@@ -3,8 +3,8 @@
  * stored states stay in their partitions. So the default must fit the whole cluster, not only its first executors.
  */
 
-import { plural } from "../../report/layout.ts";
-import { wrongOption } from "../../system/errors.ts";
+import { wrongOption } from "../../base/errors.ts";
+import { plural } from "../../base/text/layout.ts";
 import { DEMANDED_TASKS_MAX, type Executors } from "./executors.ts";
 import { configuredPartitions, configuredTasks, isDynamic } from "./settings.ts";
 

@@ -10,8 +10,8 @@
  */
 import { randomUUID } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
-import { wrongOption } from "../../system/errors.ts";
-import { type Holder, isGone, thisProcess } from "../../system/lock-holder.ts";
+import { wrongOption } from "../../base/errors.ts";
+import { type Holder, isGone, thisProcess } from "../../base/os/lock-holder.ts";
 import type { Driver, Notify } from "./executors.ts";
 
 export interface Claim {

@@ -1,5 +1,5 @@
 /** Notes the parts of a model that a fault of `--faults` skips. A spec that calls `m.faults()` has chosen that scope. */
-import { firstByKey } from "../../util/maps.ts";
+import { firstByKey } from "../../base/maps.ts";
 import type { Declarations } from "../model/declarations.ts";
 import type { Note } from "../notes.ts";
 import type { IdSet } from "../values/ids.ts";

@@ -6,7 +6,7 @@
  * - `first()` and the like must not single out an id. sanitizer/audit/arranged-starts.ts tests that.
  * - The steps of `m.startAfter` name ids, so the stepper takes them from every order.
  */
-import { cached } from "../../util/maps.ts";
+import { cached } from "../../base/maps.ts";
 import { RuleError } from "../errors.ts";
 import { note } from "../notes.ts";
 import { Scoped } from "../scoped.ts";

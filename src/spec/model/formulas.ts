@@ -55,7 +55,7 @@ export interface GraphLasso {
   readonly loopTo: number;
   /** The violated part of the formula, in words; may be empty. */
   readonly message: string;
-  /** See FairProcess in step/trace.ts. */
+  /** See FairProcess in engine/step/trace.ts. */
   readonly fair: readonly {
     readonly name: string;
     readonly strength: "weak" | "strong";

@@ -1,4 +1,4 @@
-/** The types of `m.implementation`, which makes a real library's nodes the nodes of a spec. src/driver implements it. */
+/** The types of `m.implementation`, which makes a real library's nodes the nodes of a spec. src/real-code/driver implements it. */
 import type { Note } from "../notes.ts";
 import type { Operation } from "../state/made.ts";
 import type { State, StateView } from "../state/state.ts";

@@ -1,6 +1,6 @@
 /** The interface to TLA+ constructs that depend on the model checker's run, such as TLCGet. See src/tla/run. */
 
-import { specScope } from "../../util/spec-scope.ts";
+import { specScope } from "../../base/spec-scope.ts";
 import type { SourceLocation } from "../call-site.ts";
 import type { OrderSite } from "../errors.ts";
 import { Scoped } from "../scoped.ts";

@@ -1,5 +1,5 @@
 /** Sorts the field names of value objects, with a cache keyed by the order in which the spec wrote the fields. */
-import { specScope } from "../../util/spec-scope.ts";
+import { specScope } from "../../base/spec-scope.ts";
 
 /** A thread empties its trie of names when the trie has more nodes than this. */
 const NODES_MAX = 10_000;

@@ -4,7 +4,7 @@
  * The mistake is an ordinary error of the evaluation, like a TypeError, and no RuleError. So it is reported with a trace,
  * and only if its state is reachable.
  */
-import { specScope } from "../../util/spec-scope.ts";
+import { specScope } from "../../base/spec-scope.ts";
 import { callSite } from "../call-site.ts";
 import { failEvaluation } from "../errors.ts";
 import { isOwnPlace } from "../source-facts.ts";

@@ -8,7 +8,7 @@
  * and by the arrays of unordered.ts.
  */
 
-import { specScope } from "../../util/spec-scope.ts";
+import { specScope } from "../../base/spec-scope.ts";
 import { callSite, type SourceLocation } from "../call-site.ts";
 import type { OrderSite } from "../errors.ts";
 import { Scoped } from "../scoped.ts";

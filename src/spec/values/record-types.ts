@@ -5,7 +5,7 @@
  */
 
 import { Record as ImmutableRecord, isCollection, isRecord, List, type RecordOf } from "immutable";
-import { specScope } from "../../util/spec-scope.ts";
+import { specScope } from "../../base/spec-scope.ts";
 import { RuleError, SpecError, ValueError } from "../errors.ts";
 import { Scoped } from "../scoped.ts";
 import { isValueObject } from "./value.ts";

@@ -1,6 +1,6 @@
 /** Refuses lists that are too long for memory, before they fill it. Otherwise the search would stop without a reason. */
 
-import { specScope } from "../../util/spec-scope.ts";
+import { specScope } from "../../base/spec-scope.ts";
 import { RuleError } from "../errors.ts";
 
 /** A successor takes more memory than this while its action is evaluated and memoized. */

@@ -12,7 +12,7 @@
  * members. A result of `map` may be meant as a bag or as a value for each id, so two of them are compared by identity.
  */
 import { Map as ImmutableMap, Set as ImmutableSet, is, isSet } from "immutable";
-import { specScope } from "../../util/spec-scope.ts";
+import { specScope } from "../../base/spec-scope.ts";
 import { unboundText } from "../bound-methods.ts";
 import { RuleError } from "../errors.ts";
 import { note } from "../notes.ts";

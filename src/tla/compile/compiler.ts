@@ -2,9 +2,10 @@
  * Compiles terms to JavaScript functions, each on its first call. The fast code does not track source locations. If an
  * expression has no value, the formula is evaluated again with tracing code, which finds the location of the error.
  */
+
+import { cached } from "../../base/maps.ts";
 import type { OrderSite } from "../../spec/errors.ts";
 import { collectingOrderSites, noteOrderRead, takeOrderRead } from "../../spec/values/order-reads.ts";
-import { cached } from "../../util/maps.ts";
 import { isCacheable } from "../cache/cacheable.ts";
 import { Caches, ExpressionCache } from "../cache/expression-cache.ts";
 import { attempt, fail, isStackOverflow, NoValue, type Place, TooDeep } from "../errors.ts";

@@ -1,6 +1,7 @@
 /** The run-time data of compiled terms: the variables of one state (Frame) and lazily evaluated arguments (Thunk). */
+
+import { specScope } from "../../base/spec-scope.ts";
 import { noteOrderRead } from "../../spec/values/order-reads.ts";
-import { specScope } from "../../util/spec-scope.ts";
 import { fail, NoValue } from "../errors.ts";
 import type { Variable } from "../terms/term.ts";
 import { blanks } from "../values/blanks.ts";

@@ -3,7 +3,7 @@
  * specification is passed in as objects and never becomes source text.
  */
 
-import { cached } from "../../util/maps.ts";
+import { cached } from "../../base/maps.ts";
 import type { Host } from "../library/native.ts";
 import { factsOf } from "../terms/level.ts";
 import type { Definition, Local, Term, Variable } from "../terms/term.ts";

@@ -1,6 +1,7 @@
 /** Finds the variables that hold messages in sampled states: records with a sender and a receiver. */
+
+import { cached } from "../../base/maps.ts";
 import { NO_MESSAGE_FIELDS } from "../../spec/front-end/guesses.ts";
-import { cached } from "../../util/maps.ts";
 import { profileOf } from "../model/sampling-profile.ts";
 import type { Program } from "../program.ts";
 import type { Variable } from "../terms/term.ts";

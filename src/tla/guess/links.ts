@@ -1,5 +1,5 @@
 /** Finds the sender and the receiver of a message from its fields, and from the indexes of its collection. */
-import { cached } from "../../util/maps.ts";
+import { cached } from "../../base/maps.ts";
 import { predecessorOf, type Values } from "../model/sample.ts";
 import { profileOf } from "../model/sampling-profile.ts";
 import type { Program } from "../program.ts";

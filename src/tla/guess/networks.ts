@@ -5,9 +5,10 @@
  * sender's field suffices, and queues `channel[i][j]` need no field. The fields show which index is the sender. Without
  * them, the direction follows from the node that changes when a queue grows or shrinks.
  */
+
+import { cached } from "../../base/maps.ts";
 import type { Guesses } from "../../spec/front-end/guesses.ts";
 import type { PlainCall } from "../../spec/front-end/plain-steps.ts";
-import { cached } from "../../util/maps.ts";
 import { profileOf } from "../model/sampling-profile.ts";
 import type { Program } from "../program.ts";
 import { termsIn } from "../terms/term.ts";

@@ -1,5 +1,5 @@
 /** Guesses the nodes of a spec from sampled states. A guess steers walks and pictures, and never affects a verdict. */
-import { cached } from "../../util/maps.ts";
+import { cached } from "../../base/maps.ts";
 import { profileOf } from "../model/sampling-profile.ts";
 import type { Program } from "../program.ts";
 import { areSame } from "../values/order.ts";

@@ -2,8 +2,8 @@
  * Follows the data of a JSON file through a spec. An empty object *escapes* if it may reach a state, a set or another
  * place where it can lose its identity. If none escapes, every other `<<>>` has the text `[]`.
  */
-import { cached } from "../../util/maps.ts";
-import { specScope } from "../../util/spec-scope.ts";
+import { cached } from "../../base/maps.ts";
+import { specScope } from "../../base/spec-scope.ts";
 import { childrenOf, isOperation, type Local, type Term } from "../terms/term.ts";
 import { keysOf, Mapping, type Value } from "../values/value.ts";
 import { EMPTY_OBJECT } from "./text.ts";

@@ -7,8 +7,9 @@
  *
  * In output, a record keeps its written order, unless a constant defines it. Other keys are in TLC's order of strings.
  */
+
+import { specScope } from "../../base/spec-scope.ts";
 import { note } from "../../spec/notes.ts";
-import { specScope } from "../../util/spec-scope.ts";
 import type { Host, Origin, PlacedOrigin } from "../library/native.ts";
 import { hasOpenPart } from "../library/to-string.ts";
 import { positionOf } from "../values/functions.ts";

@@ -1,6 +1,6 @@
 /** The modules for numbers. As in TLC, integers have 32 bits, and overflow is an error. */
 
-import { specScope } from "../../util/spec-scope.ts";
+import { specScope } from "../../base/spec-scope.ts";
 import { fail } from "../errors.ts";
 import { apply, DefinedFunction, fromEntries } from "../values/functions.ts";
 import { expected, integer, type Result } from "../values/lazy.ts";

@@ -1,6 +1,6 @@
 /** The modules that come with TLC. terms/answers.ts translates the supported calls of TLCGet and TLCSet. */
 
-import { specScope } from "../../util/spec-scope.ts";
+import { specScope } from "../../base/spec-scope.ts";
 import { FalseAssertion } from "../errors.ts";
 import { EXTENDED, GETTERS, JavaTime } from "../run/operators.ts";
 import { itemsOf, merge } from "../values/functions.ts";

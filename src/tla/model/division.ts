@@ -1,6 +1,6 @@
 /** Caches the compiled pieces of formulas. A thread declares its model twice, but divides each formula only once. */
 
-import { cached } from "../../util/maps.ts";
+import { cached } from "../../base/maps.ts";
 import type { CompiledFormula, Solver } from "../compile/compiler.ts";
 import type { Program } from "../program.ts";
 import type { Split } from "../split/views.ts";

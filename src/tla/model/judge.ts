@@ -3,7 +3,7 @@
  * the state as the whole formula gets as few cache hits, so it only adds cost.
  */
 
-import { cached } from "../../util/maps.ts";
+import { cached } from "../../base/maps.ts";
 import { Frame, KEPT, LEVEL_INDEX } from "../compile/frame.ts";
 import { attempt } from "../errors.ts";
 import type { Program } from "../program.ts";

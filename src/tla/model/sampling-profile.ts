@@ -1,6 +1,6 @@
 /** The sampling profile of a program: its actions, sampled states and variable shapes. Computed once in each thread. */
 
-import { cached } from "../../util/maps.ts";
+import { cached } from "../../base/maps.ts";
 import { type Condition, sieveOf } from "../compile/sieve.ts";
 import { attempt } from "../errors.ts";
 import type { Program } from "../program.ts";

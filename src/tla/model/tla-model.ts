@@ -1,5 +1,6 @@
 /** Declares a program in a Model: its variables, initial states, actions, invariants and constraints. */
 
+import { cached } from "../../base/maps.ts";
 import { placing } from "../../spec/call-site.ts";
 import { AssertionFailure, UnsupportedError } from "../../spec/errors.ts";
 import type { View } from "../../spec/model/front-end.ts";
@@ -7,7 +8,6 @@ import type { Model } from "../../spec/model/model.ts";
 import { type OfRun, takesStepsBeforeError } from "../../spec/model/ordered.ts";
 import type { StateView } from "../../spec/state/state.ts";
 import { takeOrderRead } from "../../spec/values/order-reads.ts";
-import { cached } from "../../util/maps.ts";
 import type { CompiledFormula } from "../compile/compiler.ts";
 import { Frame } from "../compile/frame.ts";
 import { attempt, BeyondLimits, FalseAssertion, NoValue, type Place, refusesSearch } from "../errors.ts";

@@ -1,5 +1,5 @@
 /** The states that the ordered search has found. Equal values of variables are stored once. */
-import { cached } from "../../util/maps.ts";
+import { cached } from "../../base/maps.ts";
 import { Frame } from "../compile/frame.ts";
 import type { Program } from "../program.ts";
 import { factsOf } from "../terms/level.ts";

@@ -8,12 +8,12 @@
  * one encoding, whatever shapes were chosen.
  */
 import { List } from "immutable";
+import { cached } from "../../base/maps.ts";
 import { placing } from "../../spec/call-site.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Cell } from "../../spec/state/variables.ts";
 import { type Id, type IdSet, membersOf } from "../../spec/values/ids.ts";
-import { cached } from "../../util/maps.ts";
 import type { Variable } from "../terms/term.ts";
 import { textOf } from "../values/text.ts";
 import { Atom, hasSymmetric, keysOf, Mapping, type Value } from "../values/value.ts";

@@ -1,5 +1,5 @@
 /** Parses the declarations and definitions of a module. Skips proofs. */
-import { cached } from "../../util/maps.ts";
+import { cached } from "../../base/maps.ts";
 import { Cursor } from "./cursor.ts";
 import { ExpressionReader, isOperator } from "./expressions.ts";
 import { type SourceText, type Token, tokensOf, tokensOfModule } from "./lexer.ts";

@@ -7,9 +7,9 @@
  * other disjuncts on the original component.
  */
 
+import { componentFinder, type EdgeTest } from "../../base/components.ts";
 import { IntList } from "../../spec/int-list.ts";
 import type { GraphLasso, StateGraph } from "../../spec/model/formulas.ts";
-import { componentFinder, type EdgeTest } from "../../util/components.ts";
 import { and, coreOf, type Formula, isLimit } from "./formula.ts";
 import type { Labelling } from "./labelling.ts";
 import { productOf } from "./product.ts";

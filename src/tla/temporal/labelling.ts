@@ -2,8 +2,9 @@
  * Labels the states and steps of a graph with the values of atoms. An atom is evaluated on first use, and its result is
  * memoized under the values of the parts that it read.
  */
+
+import { cached } from "../../base/maps.ts";
 import type { StateGraph } from "../../spec/model/formulas.ts";
-import { cached } from "../../util/maps.ts";
 import type { Atom, Formula, Shortcut } from "./formula.ts";
 
 /** A predicate on a step and the state in which the step begins. */

@@ -1,6 +1,7 @@
 /** Finds the operators with effects, such as TLCGet and Print, in formulas. */
+
+import { cached } from "../../base/maps.ts";
 import type { OfRun } from "../../spec/model/ordered.ts";
-import { cached } from "../../util/maps.ts";
 import type { Effect, Native } from "../library/native.ts";
 import { factsOf } from "./level.ts";
 import { childrenOf, type Term, termsIn } from "./term.ts";

@@ -5,7 +5,7 @@
  * tell them apart.
  */
 
-import { cached } from "../../util/maps.ts";
+import { cached } from "../../base/maps.ts";
 import { isFixed } from "./level.ts";
 import { type Definition, type ModuleIdentity, type Term, termsIn } from "./term.ts";
 

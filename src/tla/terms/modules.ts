@@ -3,7 +3,7 @@
  * with the substitutions of that instance applied to its constants and variables.
  */
 
-import { addTo, cached } from "../../util/maps.ts";
+import { addTo, cached } from "../../base/maps.ts";
 import { type Place, TlaError, wrong } from "../errors.ts";
 import { definitionsOf, LIBRARY, overrideOf } from "../library/index.ts";
 import type {

@@ -1,5 +1,5 @@
 /** Substitution in terms, and expansion of definitions. Each copied term gets fresh locals, to avoid capture. */
-import { cached } from "../../util/maps.ts";
+import { cached } from "../../base/maps.ts";
 import { bindsElsewhere, marked } from "./givers.ts";
 import { capturedBy, factsOf, isDrawnOnce, isFixed, isRecursive, LEVEL } from "./level.ts";
 import {

@@ -9,7 +9,7 @@
  * - `$` precedes the rank of a string, and `%` the rank of a model value.
  * - `'` precedes the length and text of a string without a rank; `#` does so for a model value.
  */
-import { cached } from "../../util/maps.ts";
+import { cached } from "../../base/maps.ts";
 import { fail } from "../errors.ts";
 import { COMPUTED, type Names } from "./names.ts";
 import { Atom, FiniteSet, Mapping, tupleOf, type Value } from "./value.ts";

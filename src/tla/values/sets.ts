@@ -1,7 +1,8 @@
 /** The operators on sets. A result stays lazy where an operand may be too large to list. */
+
+import { specScope } from "../../base/spec-scope.ts";
 import { Scoped } from "../../spec/scoped.ts";
 import { noteOrderRead } from "../../spec/values/order-reads.ts";
-import { specScope } from "../../util/spec-scope.ts";
 import { BeyondLimits, InfiniteSet, NoValue } from "../errors.ts";
 import { expected, force, isSet, LazySet, noting, type Result } from "./lazy.ts";
 import { compare, isUntyped, search, setOf } from "./order.ts";

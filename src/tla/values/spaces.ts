@@ -1,6 +1,6 @@
 /** Lazy sets of sets and functions: `SUBSET S`, `[S -> T]`, `[a : S]`, `S \X T`, `Seq(S)`. They list in TLC's order. */
-import { cached } from "../../util/maps.ts";
-import { specScope } from "../../util/spec-scope.ts";
+import { cached } from "../../base/maps.ts";
+import { specScope } from "../../base/spec-scope.ts";
 import { apply, asMapping, domain } from "./functions.ts";
 import { equals, isFunction, isSet, LazySet, noting, type Result } from "./lazy.ts";
 import { areSame } from "./order.ts";

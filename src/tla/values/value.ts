@@ -2,7 +2,7 @@
  * Explicit TLA+ values, as stored in a state or inside another value. They are immutable and canonical: a set holds its
  * members in TLC's order (order.ts), and tuples and records are functions.
  */
-import { specScope } from "../../util/spec-scope.ts";
+import { specScope } from "../../base/spec-scope.ts";
 
 export type Value = boolean | number | Atom | FiniteSet | Mapping;
 

@@ -6,7 +6,7 @@
  * An `IF` or `CASE` is split if it chooses among several named actions, but not in a helper that updates one variable.
  * An action with random values, a recursive action, and the second choice in a conjunction stay whole.
  */
-import { cached } from "../../util/maps.ts";
+import { cached } from "../../base/maps.ts";
 import { type Carrier, carriersOf } from "../guess/carriers.ts";
 import { namesFault } from "../guess/names.ts";
 import { guessedNodes } from "../guess/nodes.ts";

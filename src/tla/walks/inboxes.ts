@@ -1,6 +1,7 @@
 /** Lists the messages over which a quantifier ranges. */
+
+import { cached } from "../../base/maps.ts";
 import type { Inbox, PlainMessage, PlainState } from "../../spec/front-end/plain-steps.ts";
-import { cached } from "../../util/maps.ts";
 import { Frame } from "../compile/frame.ts";
 import { attempt } from "../errors.ts";
 import { endsOf } from "../guess/carriers.ts";

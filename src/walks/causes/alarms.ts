@@ -1,9 +1,9 @@
 /** Finds the alarms of a path on live nodes, also those that the walk has passed. It gives the library no command. */
 
+import { cached } from "../../base/maps.ts";
 import { DEADLOCK } from "../../search/finding-names.ts";
 import type { LiveLibrary } from "../../spec/model/implementation.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { cached } from "../../util/maps.ts";
 import { NO_CRASH } from "../failure-names.ts";
 import { messageType } from "../live/live-shrinker.ts";
 import type { LiveState } from "../live/live-state.ts";

@@ -3,7 +3,7 @@
  * message, because it starts late, only traces that failure again.
  */
 import { BroadcastChannel, type MessagePort, receiveMessageOnPort } from "node:worker_threads";
-import { specScope } from "../../util/spec-scope.ts";
+import { specScope } from "../../base/spec-scope.ts";
 import type { CausedFailure } from "./traced.ts";
 
 export class CauseChannel {

@@ -2,11 +2,12 @@
  * The system of walks that do not end at the failures which already have a trace, because their causes may be new. A walk
  * either passes such a violation or avoids its step. A frequent bug would otherwise hide a deeper one of its property.
  */
+
+import { cached } from "../../base/maps.ts";
+import type { Parts } from "../../engine/step/stepper.ts";
 import type { LiveLibrary } from "../../spec/model/implementation.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { SeenStep } from "../../spec/model/sees.ts";
-import type { Parts } from "../../step/stepper.ts";
-import { cached } from "../../util/maps.ts";
 import { warningsOf } from "../failure-names.ts";
 import type { LiveState } from "../live/live-state.ts";
 import type { LiveStep } from "../live/live-steps.ts";

@@ -1,6 +1,6 @@
 /** A search with few delays, as a track of the bug finder. */
 
-import type { SizedModel } from "../../bounds/declare.ts";
+import type { SizedModel } from "../../search/bounds/declare.ts";
 import type { UndelayedCoverage } from "../../search/methods/simulation-result.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { type DelayRules, DelaySearch } from "../delays/delay-search.ts";

@@ -1,5 +1,5 @@
 /** The plain data that the main thread and the workers exchange for a batch of the bug finder. */
-import type { ParameterValues } from "../../bounds/declare.ts";
+import type { ParameterValues } from "../../search/bounds/declare.ts";
 import type { FinderMethod, UndelayedCoverage } from "../../search/methods/simulation-result.ts";
 
 /** A batch has at most this many tracks. */

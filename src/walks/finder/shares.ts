@@ -1,6 +1,6 @@
 /** Divides the work of the bug finder among its tracks. `bench/tracks.js` measures what each row finds. */
 
-import type { SizedModel } from "../../bounds/declare.ts";
+import type { SizedModel } from "../../search/bounds/declare.ts";
 import type { DelayRules } from "../delays/delay-search.ts";
 import { budgetsToLeaveOut } from "./subsets.ts";
 

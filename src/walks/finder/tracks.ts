@@ -1,9 +1,9 @@
 /** Creates the tracks of one worker, and the engines that they need. */
 
-import type { SizedModel } from "../../bounds/declare.ts";
+import { cached } from "../../base/maps.ts";
+import type { SizedModel } from "../../search/bounds/declare.ts";
 import { wipeMemory } from "../../search/worker.ts";
 import { SpecError } from "../../spec/errors.ts";
-import { cached } from "../../util/maps.ts";
 import type { WalkBatch } from "../batch.ts";
 import { engineMemory } from "../model-subject.ts";
 import { keepMessages, ModelSystem } from "../model-system.ts";

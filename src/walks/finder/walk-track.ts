@@ -1,6 +1,6 @@
 /** Paced walks on one model, as a track of the bug finder. */
 
-import type { SizedModel } from "../../bounds/declare.ts";
+import type { SizedModel } from "../../search/bounds/declare.ts";
 import type { Reproduced } from "../lowering/along-path.ts";
 import { FILL_BETWEEN_WALKS } from "../model-subject.ts";
 import type { ModelSystem } from "../model-system.ts";

@@ -1,6 +1,6 @@
 /** The two states that the properties are asked about. Tells each reader of a slot when that slot gets another object. */
 import type { PartAt } from "../../engine/evaluation/observe.ts";
-import type { Parts } from "../../step/stepper.ts";
+import type { Parts } from "../../engine/step/stepper.ts";
 
 export interface SlotReader {
   forget(): void;

@@ -5,7 +5,7 @@
  * A walk leaves out many kinds, because a bug needs few and the others undo its progress. The spec's budgets say which
  * kinds are routine: the smaller its budget, the more walks leave a kind out.
  */
-import { groups } from "../../util/maps.ts";
+import { groups } from "../../base/maps.ts";
 import type { Random } from "../random.ts";
 import { type Move, NO_NODE, type Offer, type Step, type System } from "../system.ts";
 

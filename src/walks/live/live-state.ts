@@ -1,8 +1,8 @@
 /** The state of a walk on live nodes. Its values are not encoded or stored, because they seldom occur twice. */
 import { is } from "immutable";
+import type { Parts } from "../../engine/step/stepper.ts";
 import type { LiveLibrary } from "../../spec/model/implementation.ts";
 import { HIDDEN, isValueObject } from "../../spec/values/value.ts";
-import type { Parts } from "../../step/stepper.ts";
 
 export interface LiveState {
   readonly parts: Parts;

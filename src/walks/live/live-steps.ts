@@ -2,6 +2,8 @@
  * The moves and steps of a model whose library runs on live nodes. Evaluating an offer advances a real node, and a step
  * that the walk then does not take costs a rebuild of that node.
  */
+
+import { cached } from "../../base/maps.ts";
 import {
   type ActionResult,
   applied,
@@ -13,14 +15,13 @@ import { messagesFor } from "../../engine/evaluation/instances.ts";
 import type { PartAt } from "../../engine/evaluation/observe.ts";
 import { droppedFrom } from "../../engine/ignore/ignored.ts";
 import { hashOfText } from "../../engine/parts/words.ts";
+import { type Parts, readerOf, Stepper } from "../../engine/step/stepper.ts";
 import type { LiveLibrary } from "../../spec/model/implementation.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { SeenStep } from "../../spec/model/sees.ts";
 import type { Operation } from "../../spec/state/made.ts";
 import { Disabled } from "../../spec/state/state-variable.ts";
 import { HIDDEN } from "../../spec/values/value.ts";
-import { type Parts, readerOf, Stepper } from "../../step/stepper.ts";
-import { cached } from "../../util/maps.ts";
 import { moveOf, nodeNames } from "../model-steps.ts";
 import type { Move, Offer, Step } from "../system.ts";
 import { holdsNode, isOfLibrary, type LiveState, nextState } from "./live-state.ts";

@@ -3,16 +3,16 @@
  * model-system.ts, a failure is only a candidate, which a real search confirms.
  */
 import { hash } from "immutable";
+import { cached } from "../../base/maps.ts";
 import { type Question, supposing } from "../../engine/evaluation/evaluate-spec.ts";
 import { productOf } from "../../engine/evaluation/instances.ts";
 import { avalanche } from "../../engine/parts/words.ts";
+import type { Parts } from "../../engine/step/stepper.ts";
 import type { LiveLibrary } from "../../spec/model/implementation.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { SeenStep } from "../../spec/model/sees.ts";
 import { stutteringRule } from "../../spec/model/stuttering.ts";
 import { HIDDEN } from "../../spec/values/value.ts";
-import type { Parts } from "../../step/stepper.ts";
-import { cached } from "../../util/maps.ts";
 import { failureName, NO_CRASH, warningsOf } from "../failure-names.ts";
 import { DEADLOCK, type ModelSystemOptions } from "../model-system.ts";
 import type { Checked, Offer, Trait, WalkedSystem } from "../system.ts";

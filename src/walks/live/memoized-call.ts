@@ -7,8 +7,8 @@
  * replaced it, so a branch keeps only its last object, but all its primitive values.
  */
 import type { PartAt } from "../../engine/evaluation/observe.ts";
+import type { Parts } from "../../engine/step/stepper.ts";
 import type { LiveLibrary } from "../../spec/model/implementation.ts";
-import type { Parts } from "../../step/stepper.ts";
 import { holdsNode } from "./live-state.ts";
 
 interface Read {

@@ -3,9 +3,9 @@
  * that it reads, and evaluated only if those have new values.
  */
 import { ask, type Question } from "../../engine/evaluation/evaluate-spec.ts";
+import { readerOf } from "../../engine/step/stepper.ts";
 import type { LiveLibrary } from "../../spec/model/implementation.ts";
 import { type SeenStep, seesAction, withStep } from "../../spec/model/sees.ts";
-import { readerOf } from "../../step/stepper.ts";
 import type { CheckedState, CheckedStep, SlotReader } from "./checked-step.ts";
 import { MemoizedCall } from "./memoized-call.ts";
 

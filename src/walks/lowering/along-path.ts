@@ -1,6 +1,6 @@
 /** Lowers the parameters of a failure that `--vary` has found, as far as the failure can be reproduced. */
 
-import type { SizedModel } from "../../bounds/declare.ts";
+import type { SizedModel } from "../../search/bounds/declare.ts";
 import { SpecError } from "../../spec/errors.ts";
 import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";

@@ -1,14 +1,14 @@
 /** Lowers parameters as far as confirmed traces allow. A parameter may also change what the spec does, so a replay tests each value. */
 import { isDeepStrictEqual } from "node:util";
-import type { SizedModel } from "../../bounds/declare.ts";
-import { limitsOf } from "../../bounds/sizes.ts";
+import { firstByKey } from "../../base/maps.ts";
 import { messagesFor } from "../../engine/evaluation/instances.ts";
+import { argumentsOf } from "../../engine/step/step-text.ts";
+import { type Parts, readerOf, Stepper, type Successor } from "../../engine/step/stepper.ts";
+import type { TraceStep, Violation } from "../../engine/step/trace.ts";
+import type { SizedModel } from "../../search/bounds/declare.ts";
+import { limitsOf } from "../../search/bounds/sizes.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { IgnoreOff } from "../../spec/state/ignoring.ts";
-import { argumentsOf } from "../../step/step-text.ts";
-import { type Parts, readerOf, Stepper, type Successor } from "../../step/stepper.ts";
-import type { TraceStep, Violation } from "../../step/trace.ts";
-import { firstByKey } from "../../util/maps.ts";
 import type { VariedModels } from "../varied-models.ts";
 import { lowestLimits } from "./lowest-limits.ts";
 

@@ -3,8 +3,8 @@
  * budgets, so each step looks for the failure anew (probes.ts).
  */
 
-import type { SizedModel } from "../../bounds/declare.ts";
-import type { Violation } from "../../step/trace.ts";
+import type { Violation } from "../../engine/step/trace.ts";
+import type { SizedModel } from "../../search/bounds/declare.ts";
 import type { VariedModels } from "../varied-models.ts";
 import type { Probes } from "./probes.ts";
 

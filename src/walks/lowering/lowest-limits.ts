@@ -3,7 +3,7 @@
  * along-path.ts tests that with the path of a walk, and along-trace.ts with a confirmed trace. descent.ts looks for other
  * traces that need less.
  */
-import type { SizedModel } from "../../bounds/declare.ts";
+import type { SizedModel } from "../../search/bounds/declare.ts";
 import type { VariedModels } from "../varied-models.ts";
 
 /**

@@ -2,7 +2,7 @@
  * Chooses the neighbours of the user's parameters in which to look for a failure of `--vary`. A walk often fails in a
  * large model although one more election would do, and no single parameter of its trace can be lowered.
  */
-import type { SizedModel } from "../../bounds/declare.ts";
+import type { SizedModel } from "../../search/bounds/declare.ts";
 import type { VariedModels } from "../varied-models.ts";
 
 /**

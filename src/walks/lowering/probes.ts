@@ -4,15 +4,15 @@
  * and steps, so every run gives the same result.
  */
 
-import type { SizedModel } from "../../bounds/declare.ts";
 import { CapacityError } from "../../engine/parts/capacity-error.ts";
+import type { Violation } from "../../engine/step/trace.ts";
 import { stopTraits } from "../../engine/stop.ts";
-import { planFor } from "../../plan/plan.ts";
+import type { SizedModel } from "../../search/bounds/declare.ts";
 import type { SearchOptions } from "../../search/options.ts";
+import { planFor } from "../../search/plan/plan.ts";
 import { type AttemptSetup, searchHere } from "../../search/search-here.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import { EvaluationError, RuleError, SpecError } from "../../spec/errors.ts";
-import type { Violation } from "../../step/trace.ts";
 import { engineMemory } from "../model-subject.ts";
 import { keepMessages, ModelSystem } from "../model-system.ts";
 import { Random } from "../random.ts";

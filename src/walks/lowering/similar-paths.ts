@@ -3,8 +3,8 @@
  * bug is rare, because most of the path stays.
  */
 import { isDeepStrictEqual } from "node:util";
-import { Stepper } from "../../step/stepper.ts";
-import type { TraceStep, Violation } from "../../step/trace.ts";
+import { Stepper } from "../../engine/step/stepper.ts";
+import type { TraceStep, Violation } from "../../engine/step/trace.ts";
 import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
 import { Follower, type PlannedSteps, planOf } from "../plan.ts";

@@ -2,8 +2,9 @@
  * The moves and offers of the calls that take a message. A walk gets one offer for each message, which stands for all
  * its handlers. A step names the one handler that it took, so that a plan can give that handler another message.
  */
+
+import { cached, groups } from "../../base/maps.ts";
 import type { Inbox, PlainCall, PlainMessage, PlainState } from "../../spec/front-end/plain-steps.ts";
-import { cached, groups } from "../../util/maps.ts";
 import { type Move, NO_NODE, type Offer } from "../system.ts";
 
 export interface PlainMove extends Move {

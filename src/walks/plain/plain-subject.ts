@@ -2,8 +2,9 @@
  * One worker's walks on a TLA+ spec. A shrunk path is repeated on an engine, with the spec's own actions, and becomes an
  * ordinary guide. So a search confirms the failure as for any model, and a wrong step here could only lead to no trace.
  */
+
+import { groups } from "../../base/maps.ts";
 import type { PlainState, PlainSteps } from "../../spec/front-end/plain-steps.ts";
-import { groups } from "../../util/maps.ts";
 import type { WalkBatch, WalkScope } from "../batch.ts";
 import { guideOf } from "../guide.ts";
 import type { Ids } from "../model-steps.ts";

@@ -1,5 +1,5 @@
 /** The walks on a TLA+ spec that ignore the guesses, because a wrong guess can make the steps of a bug rare. */
-import { groups } from "../../util/maps.ts";
+import { groups } from "../../base/maps.ts";
 import type { Random } from "../random.ts";
 import type { Step, System } from "../system.ts";
 import type { Schedule } from "../walk.ts";

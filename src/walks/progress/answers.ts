@@ -1,6 +1,7 @@
 /** The answers of the fair runs for each temporal property. A property counts as tested only on this evidence. */
+
+import { cached } from "../../base/maps.ts";
 import type { ProgressObstacle } from "../../search/methods/simulation-result.ts";
-import { cached } from "../../util/maps.ts";
 
 /**
  * The answer of one fair run for one property.

@@ -1,5 +1,5 @@
 /** Notes which goals one fair run has met, and derives the run's answer for each property. */
-import { groups } from "../../util/maps.ts";
+import { groups } from "../../base/maps.ts";
 import type { Answer } from "./answers.ts";
 import type { Goal, Point } from "./goals.ts";
 

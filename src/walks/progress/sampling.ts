@@ -3,7 +3,7 @@
  * and takes no random number from it.
  */
 
-import type { ParameterValues } from "../../bounds/declare.ts";
+import type { ParameterValues } from "../../search/bounds/declare.ts";
 import type { SearchOptions } from "../../search/options.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { isByName, selectedAmong } from "../../spec/selection.ts";

@@ -3,13 +3,13 @@
  * Its steps are then replayed through the spec's functions, and `endingOf` checks a lasso against the definitions.
  */
 
+import { endingOf } from "../../engine/step/lasso-check.ts";
+import { boundText } from "../../engine/step/step-text.ts";
+import { Stepper } from "../../engine/step/stepper.ts";
+import type { Violation } from "../../engine/step/trace.ts";
 import { missingFairnessOf } from "../../search/liveness/missing-fairness.ts";
 import { isInside, type Step, traceOf } from "../../search/trace/counterexample.ts";
 import { IMPURITY, impure } from "../../spec/errors.ts";
-import { endingOf } from "../../step/lasso-check.ts";
-import { boundText } from "../../step/step-text.ts";
-import { Stepper } from "../../step/stepper.ts";
-import type { Violation } from "../../step/trace.ts";
 import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
 import type { Path } from "../system.ts";

@@ -1,14 +1,14 @@
 /** "any" covers the bounded models only if the parameter is only a limit. The check and diff ask the same question. */
 import { createRequire } from "node:module";
 import { afterAll, expect, test } from "vitest";
-import { checkOptions } from "../../../src/options/options.ts";
-import { EXIT } from "../../../src/system/errors.ts";
+import { EXIT } from "../../../src/base/errors.ts";
+import { checkOptions } from "../../../src/check/options/options.ts";
 import { dscheck, Scratch } from "../../cli/binary.ts";
 
 // A thread needs the built package.
 const require = createRequire(import.meta.url);
-const built: typeof import("../../../src/load/spec-thread.ts") = require("../../../dist/load/spec-thread.js");
-const DIFF = new URL("../../../dist/diff/diff-worker.js", import.meta.url);
+const built: typeof import("../../../src/check/load/spec-thread.ts") = require("../../../dist/check/load/spec-thread.js");
+const DIFF = new URL("../../../dist/changes/diff/diff-worker.js", import.meta.url);
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -113,7 +113,7 @@ test.each([
   ["is read despite allowsAny", spec(IN_RANGE, "allowsAny: true,"), 5, null],
   ["changes a step", spec(AT_LIMIT), 5, null],
 ])("the parameter that diff lifts, if it %s", async (_, text, maxTerm, lifted) => {
-  const thread = new built.SpecThread<typeof import("../../../src/diff/diff-worker.ts")>(DIFF);
+  const thread = new built.SpecThread<typeof import("../../../src/changes/diff/diff-worker.ts")>(DIFF);
   const { parameters } = checkOptions({ set: { maxTerm } }, "program");
   try {
     await thread.call("load", scratch.write("repair.ts", text));

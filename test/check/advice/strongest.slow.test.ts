@@ -2,11 +2,11 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
+import { inSpecs } from "../../../src/base/os/packaged.ts";
+import { slashed } from "../../../src/base/os/paths.ts";
 import { strongestCheck, strongestChecks } from "../../../src/check/advice/strongest.ts";
-import { checkOptions } from "../../../src/options/options.ts";
+import { checkOptions } from "../../../src/check/options/options.ts";
 import type { RunInfo } from "../../../src/report/run-info.ts";
-import { inSpecs } from "../../../src/system/packaged.ts";
-import { slashed } from "../../../src/system/paths.ts";
 import { dscheck, ROOT, Scratch } from "../../cli/binary.ts";
 
 const scratch = new Scratch();

@@ -1,6 +1,6 @@
 /** Models that are too large to search: the commands that follow a stop, and simulations in `dscheck ci`. */
 import { afterAll, expect, test } from "vitest";
-import { Repository } from "../../ci-gate/repository.ts";
+import { Repository } from "../../changes/gate/repository.ts";
 import { dscheck, Scratch } from "../../cli/binary.ts";
 
 const scratch = new Scratch();

@@ -3,14 +3,14 @@ import { defineSpec, type Model, type OrderedId, value } from "dscheck";
 import { expect, test, vi } from "vitest";
 import { withComparison } from "../../../src/check/compare/compare.ts";
 import { firstDifference } from "../../../src/check/compare/first-difference.ts";
+import { Stepper } from "../../../src/engine/step/stepper.ts";
+import type { TraceStep } from "../../../src/engine/step/trace.ts";
+import { traceStep } from "../../../src/engine/step/trace-step.ts";
 import { comparisonSentences } from "../../../src/report/difference.ts";
 import { storyOf } from "../../../src/report/story.ts";
-import { Stepper } from "../../../src/step/stepper.ts";
-import type { TraceStep } from "../../../src/step/trace.ts";
-import { traceStep } from "../../../src/step/trace-step.ts";
 import { result, run } from "../../report/results.ts";
 
-vi.mock("../../../src/load/spec-thread.ts", () => ({
+vi.mock("../../../src/check/load/spec-thread.ts", () => ({
   SpecThread: class {
     call = () => Promise.reject(new TypeError("broken"));
     end = () => Promise.resolve();

@@ -2,9 +2,9 @@
 import { defineSpec, type Model, type OrderedId } from "dscheck";
 import { expect, test } from "vitest";
 import { firstDifference } from "../../../src/check/compare/first-difference.ts";
+import { Stepper } from "../../../src/engine/step/stepper.ts";
+import { traceStep } from "../../../src/engine/step/trace-step.ts";
 import { comparisonSentences } from "../../../src/report/difference.ts";
-import { Stepper } from "../../../src/step/stepper.ts";
-import { traceStep } from "../../../src/step/trace-step.ts";
 
 type Node = OrderedId<"node">;
 type Message = { type: "Data" | "Commit"; from: Node; to: Node; term?: number };

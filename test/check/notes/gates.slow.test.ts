@@ -43,7 +43,7 @@ scratch.write(
 export default defineDriveMap({ actions: { Vote: null }, properties: { Open: () => null } });`,
 );
 
-const DRIVER = `node "${join(ROOT, "test/driver/fixtures/driver.mjs")}" none`;
+const DRIVER = `node "${join(ROOT, "test/real-code/driver/fixtures/driver.mjs")}" none`;
 const CONFORM = ["conform", "a.jsonl", "b.jsonl", "--map", "log-map.ts", "votes.ts", "--workers", "2"];
 
 const run = (...words: string[]) => dscheck(words, scratch.directory);

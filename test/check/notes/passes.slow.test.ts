@@ -1,7 +1,7 @@
 /** The command, `check()`, `assertHolds` and `dscheck ci` agree on what passes. */
 import { afterAll, expect, test } from "vitest";
 import { assertHolds, type CheckOptions, replay } from "../../../dist/index.js";
-import { optionWords } from "../../../src/options/option-words.ts";
+import { optionWords } from "../../../src/check/options/option-words.ts";
 import { dscheck, Scratch, specText } from "../../cli/binary.ts";
 import { checked } from "../../support/check.ts";
 

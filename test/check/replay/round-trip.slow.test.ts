@@ -18,9 +18,9 @@ const { runCheck } =
 const { runReplay } =
   require("../../../dist/check/replay/run-replay.js") as typeof import("../../../src/check/replay/run-replay.ts");
 const { readTrace } =
-  require("../../../dist/io/traces/trace-file.js") as typeof import("../../../src/io/traces/trace-file.ts");
+  require("../../../dist/check/trace-files/trace-file.js") as typeof import("../../../src/check/trace-files/trace-file.ts");
 const { readScenario } =
-  require("../../../dist/io/scenario-file.js") as typeof import("../../../src/io/scenario-file.ts");
+  require("../../../dist/check/trace-files/scenario-file.js") as typeof import("../../../src/check/trace-files/scenario-file.ts");
 const { REPORT_KINDS } =
   require("../../../dist/report/formats/kinds.js") as typeof import("../../../src/report/formats/kinds.ts");
 

@@ -1,8 +1,8 @@
 /** The probes that record branches must not change what a spec computes, even beside the edits of other lint rules. */
 // Needs its own process: a bundle patches the clocks.
 import { afterAll, expect, onTestFinished, test } from "vitest";
+import { bundle } from "../../../src/check/load/bundle.ts";
 import { BranchRecorder } from "../../../src/check/run/branch-recorder.ts";
-import { bundle } from "../../../src/load/bundle.ts";
 import { Scratch } from "../../cli/binary.ts";
 
 const scratch = new Scratch();

@@ -4,10 +4,10 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { afterAll, describe, expect, test } from "vitest";
+import { EXIT } from "../../../src/base/errors.ts";
+import { hideHugePages, withHugePages } from "../../../src/base/os/huge-pages.ts";
+import { checkOptions } from "../../../src/check/options/options.ts";
 import { CheckProcess } from "../../../src/check/run/process.ts";
-import { checkOptions } from "../../../src/options/options.ts";
-import { EXIT } from "../../../src/system/errors.ts";
-import { hideHugePages, withHugePages } from "../../../src/system/huge-pages.ts";
 import { BINARY, cleanEnvironment, inNewProcess, ROOT, Scratch, specText } from "../../cli/binary.ts";
 import { NO_SIGNALS } from "../../support/platform.ts";
 

@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { specsWithShortcuts } from "../../../scripts/shortcuts/sources.js";
+import { inSpecs } from "../../../src/base/os/packaged.ts";
 import { areRecorded, readRecord, sourcesHash } from "../../../src/check/shortcuts/record.ts";
-import { inSpecs } from "../../../src/system/packaged.ts";
 import { ROOT, Scratch } from "../../cli/binary.ts";
 
 // Needs its own process: it reads the manifest with the built package.

@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from "node:
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import type { CheckReport } from "../../../src/check.ts";
-import { Repository } from "../../ci-gate/repository.ts";
+import { Repository } from "../../changes/gate/repository.ts";
 import { cleanEnvironment, dscheck, type Ran, ROOT, Scratch, specText } from "../../cli/binary.ts";
 import { MESSAGES, MISSPELT, TYPO_LINE, VIOLATED } from "./specs.ts";
 

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { withVariance } from "../../../src/build/immutable-types.js";
+import { withVariance } from "../../../scripts/build/immutable-types.js";
 import { checkTypes } from "../../../src/check/types/check-types.ts";
 import { type TypeCheck, typeDoubts } from "../../../src/report/type-check.ts";
 import { ROOT, Scratch } from "../../cli/binary.ts";

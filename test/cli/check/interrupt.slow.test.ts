@@ -163,7 +163,7 @@ describe.skipIf(NO_SIGNALS)("once the search has ended", () => {
   test("an earlier interrupt ends a report that never ends", { tags: "costly" }, () => {
     const program = scratch.write(
       "endless-report.mjs",
-      `import { interrupted, interruptible, stopHandlingInterrupts } from ${JSON.stringify(pathToFileURL(join(ROOT, "dist/system/interrupt.js")))};
+      `import { interrupted, interruptible, stopHandlingInterrupts } from ${JSON.stringify(pathToFileURL(join(ROOT, "dist/base/os/interrupt.js")))};
       interruptible();
       process.kill(process.pid, "SIGTERM");
       await stopHandlingInterrupts();

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import type { DiffReport } from "../../../src/diff/behaviour-diff.ts";
+import type { DiffReport } from "../../../src/changes/diff/behaviour-diff.ts";
 import { cleanEnvironment, dscheck, type Ran, Scratch } from "../binary.ts";
 
 const COUNTERS = "test/fixtures/counters.ts";

@@ -1,16 +1,16 @@
 /** The overview is short, and the help of the commands is complete. */
 
 import { expect, test } from "vitest";
+import { EXIT } from "../../../src/base/errors.ts";
+import { packageVersion } from "../../../src/base/os/version.ts";
+import { OPTIONS, parseArguments } from "../../../src/check/command-line/arguments.ts";
+import { COMMANDS } from "../../../src/check/options/option-table.ts";
 import { FORMATS } from "../../../src/cli/conform/conform-formats.ts";
 import { EXAMPLES, FIRST_EXAMPLES } from "../../../src/cli/help/examples.ts";
 import { exitCodesOf } from "../../../src/cli/help/exit-codes.ts";
 import { COMMAND_GROUPS, OPTION_GROUPS } from "../../../src/cli/help/groups.ts";
 import { helpText } from "../../../src/cli/help/help.ts";
-import { OPTIONS, parseArguments } from "../../../src/io/arguments.ts";
-import { COMMANDS } from "../../../src/options/option-table.ts";
 import { REPORT_KINDS } from "../../../src/report/formats/kinds.ts";
-import { EXIT } from "../../../src/system/errors.ts";
-import { packageVersion } from "../../../src/system/version.ts";
 import { dscheck } from "../binary.ts";
 
 test("the overview has at most 45 lines", () => {

@@ -5,10 +5,10 @@
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import patterns from "../../../specs/patterns/index.ts";
-import type { Config } from "../../../src/ci-gate/config.ts";
+import type { Config } from "../../../src/changes/gate/config.ts";
+import { loadDefaultExport } from "../../../src/check/load/load-spec.ts";
 import { PAPER_PROTOCOLS } from "../../../src/cli/init/paper-protocols.ts";
 import { type Start, startOf } from "../../../src/cli/init/start.ts";
-import { loadDefaultExport } from "../../../src/load/load-spec.ts";
 import type { Spec } from "../../../src/spec/define-spec.ts";
 import { Scratch } from "../binary.ts";
 import { withEdits } from "./mistakes/mistake.ts";

@@ -2,6 +2,7 @@
 import { dirname } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { parse } from "yaml";
+import { git } from "../../../src/changes/revisions/git.ts";
 import { type Location, locationOf } from "../../../src/cli/init/location.ts";
 import {
   nightlyPath,
@@ -10,7 +11,6 @@ import {
   workflowPath,
   workflowText,
 } from "../../../src/cli/init/workflow.ts";
-import { git } from "../../../src/io/git.ts";
 import { IS_WINDOWS, NO_GIT } from "../../support/platform.ts";
 import { Scratch } from "../binary.ts";
 

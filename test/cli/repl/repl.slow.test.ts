@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { checkOptions } from "../../../src/options/options.ts";
+import { checkOptions } from "../../../src/check/options/options.ts";
 import { BINARY, cleanEnvironment, dscheck, type Ran, ROOT, Scratch, specText } from "../binary.ts";
 
 const DIE_HARD = join(ROOT, "specs/classic/die-hard.ts");

@@ -1,7 +1,7 @@
 /** The command after `Next`, if a search on Spark stops at a limit. */
 import { expect, test } from "vitest";
+import { parseArguments } from "../../../src/check/command-line/arguments.ts";
 import { continuedOnSpark } from "../../../src/cli/spark/next-command.ts";
-import { parseArguments } from "../../../src/io/arguments.ts";
 import { result, run } from "../../report/results.ts";
 
 function longerAfter(...words: string[]): string | null | undefined {

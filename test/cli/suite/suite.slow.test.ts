@@ -1,7 +1,7 @@
 /** The manifest of packaged models, and how a run is compared with its row. */
 import { describe, expect, test } from "vitest";
 import rows from "../../../specs/manifest.ts";
-import type { RecordedCheck } from "../../../src/ci-gate/config.ts";
+import type { RecordedCheck } from "../../../src/changes/gate/config.ts";
 import { commandOf, differencesOf, sameChecks } from "../../../src/cli/suite/suite.ts";
 import { checkReport } from "../../../src/report/formats/json.ts";
 import { result, run, step, violation } from "../../report/results.ts";

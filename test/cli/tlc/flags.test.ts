@@ -1,8 +1,8 @@
 /** How `dscheck tlc` reads TLC's command line. */
 import { delimiter, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
+import { parseArguments } from "../../../src/check/command-line/arguments.ts";
 import { translate } from "../../../src/cli/tlc/flags.ts";
-import { parseArguments } from "../../../src/io/arguments.ts";
 import { Scratch } from "../binary.ts";
 
 const scratch = new Scratch();

@@ -1,6 +1,6 @@
 /** The lines of `dscheck tlc` that scripts and editors read. */
 import { afterAll, expect, test } from "vitest";
-import { differencesFrom } from "../../../src/ci-gate/recorded-check.ts";
+import { differencesFrom } from "../../../src/changes/gate/recorded-check.ts";
 import { durationText } from "../../../src/cli/tlc/output/message.ts";
 import { TlcOutput } from "../../../src/cli/tlc/output/tlc-output.ts";
 import { dscheck, type Ran, Scratch } from "../binary.ts";

@@ -7,7 +7,7 @@ import { spawnSync } from "node:child_process";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { ENGINE } from "../../../src/formats.ts";
+import { ENGINE } from "../../../src/base/formats.ts";
 import { cleanEnvironment, dscheck, ROOT, Scratch } from "../../cli/binary.ts";
 import { install } from "../../support/install.mjs";
 import { ofOtherBuild } from "../../support/other-build.ts";

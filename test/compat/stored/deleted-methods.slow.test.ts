@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { EXIT } from "../../../src/system/errors.ts";
-import { snapshotOfReport } from "../../../src/viewer/report-file.ts";
+import { EXIT } from "../../../src/base/errors.ts";
+import { snapshotOfReport } from "../../../src/viewer/app/report-file.ts";
 import { dscheck, ROOT } from "../../cli/binary.ts";
 
 const REPORT = "test/compat/stored/deleted-methods/report.json";

@@ -48,7 +48,7 @@ const PACKAGED = {
 };
 
 const onDisk = (spec, disk, set = {}, from = root) => `const at = (name) => import(new URL(name, ${JSON.stringify(pathToFileURL(join(from, "dist/")).href)}));
-const { checkOptions } = await at("options/options.js");
+const { checkOptions } = await at("check/options/options.js");
 const { checkHere } = await at("check/run/in-this-process.js");
 const options = checkOptions({ disk: "${disk}", set: ${JSON.stringify(set)}, maxStates: 1000, workers: 1 }, "program");
 options.search.checkpoint.statesInMemory = 150;

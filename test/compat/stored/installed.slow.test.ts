@@ -7,7 +7,7 @@ import { appendFileSync, cpSync, existsSync, readFileSync, writeFileSync } from 
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { frozen } from "../../../scripts/frozen/releases.js";
-import { bundle } from "../../../src/load/bundle.ts";
+import { bundle } from "../../../src/check/load/bundle.ts";
 import { readRecord, sourcesHash } from "../../../src/check/shortcuts/record.ts";
 import { cleanEnvironment, ROOT, Scratch } from "../../cli/binary.ts";
 import { smallOrLarge, sweepOf } from "../../support/full.ts";

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { CheckReport } from "../../../src/report/formats/json.ts";
-import { snapshotOfReport } from "../../../src/viewer/report-file.ts";
+import { snapshotOfReport } from "../../../src/viewer/app/report-file.ts";
 import { FROZEN_VERSIONS, frozen } from "../../../scripts/frozen/releases.js";
 import { join } from "node:path";
 

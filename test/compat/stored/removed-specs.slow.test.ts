@@ -4,7 +4,7 @@ import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { frozen } from "../../../scripts/frozen/releases.js";
-import { EXIT } from "../../../src/system/errors.ts";
+import { EXIT } from "../../../src/base/errors.ts";
 import { cleanEnvironment, ROOT, Scratch } from "../../cli/binary.ts";
 import { install } from "../../support/install.mjs";
 import { removedSpec } from "./removed-specs.ts";

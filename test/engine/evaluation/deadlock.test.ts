@@ -1,6 +1,6 @@
 /** The definition of a deadlock, on two clients that take two locks in opposite orders. */
 import { describe, expect, test } from "vitest";
-import { exploreGraph } from "../../../src/graph/graph.ts";
+import { exploreGraph } from "../../../src/check/graph/graph.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
 import type { Cell } from "../../../src/spec/state/variables.ts";
 import type { ModelValue } from "../../../src/spec/values/ids.ts";

@@ -2,10 +2,10 @@ import { describe, expect, test } from "vitest";
 import { watchCalls } from "../../../src/engine/evaluation/call-frame.ts";
 import { ask, evaluateAction, isFinal } from "../../../src/engine/evaluation/evaluate-spec.ts";
 import { instancesOf } from "../../../src/engine/evaluation/instances.ts";
+import { runScenario } from "../../../src/engine/step/scenario.ts";
+import { Stepper } from "../../../src/engine/step/stepper.ts";
 import type { Model, Outcome, State } from "../../../src/index.ts";
 import { membersOf } from "../../../src/spec/values/ids.ts";
-import { runScenario } from "../../../src/step/scenario.ts";
-import { Stepper } from "../../../src/step/stepper.ts";
 import { explore, modelOf } from "../../support/engine.ts";
 import { Reference } from "../../support/reference.ts";
 

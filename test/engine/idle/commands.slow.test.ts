@@ -1,7 +1,7 @@
 /** `--skip-idle` in the commands, the API and the reports. */
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { EXIT } from "../../../src/system/errors.ts";
+import { EXIT } from "../../../src/base/errors.ts";
 import { dscheck, Scratch, specText } from "../../cli/binary.ts";
 import { checked } from "../../support/check.ts";
 

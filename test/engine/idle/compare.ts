@@ -1,7 +1,7 @@
 /** Compares a search that skips idle steps with one that takes them all. */
 
 import { expect } from "vitest";
-import { objectionIn } from "../../../src/plan/objection-error.ts";
+import { objectionIn } from "../../../src/engine/objections/objection-error.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
 import type { TestOptions } from "../../support/engine.ts";
 import { type Explored, explore } from "../../support/engine.ts";

@@ -1,10 +1,10 @@
 /** On random specs, skipping idle steps changes no verdict, no depth of a goal and no length of a trace. */
 import { expect, test } from "vitest";
 import { splitModel } from "../../../src/engine/split/split-model.ts";
+import { Stepper } from "../../../src/engine/step/stepper.ts";
 import { STOP } from "../../../src/engine/stop.ts";
 import { isTemporal } from "../../../src/spec/model/definitions.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
-import { Stepper } from "../../../src/step/stepper.ts";
 import { type Explored, explore } from "../../support/engine.ts";
 import { seedCount } from "../../support/full.ts";
 import { MORE, TIMEOUT_MS } from "../../support/random-runs.ts";

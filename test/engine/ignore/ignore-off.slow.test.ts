@@ -1,8 +1,8 @@
 /** A check that could see ignored messages keeps them, and says so. */
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { exploreGraph } from "../../../src/check/graph/graph.ts";
 import { modelForScenario } from "../../../src/check/replay/scenario-model.ts";
-import { exploreGraph } from "../../../src/graph/graph.ts";
 import type { ModelValue } from "../../../src/spec/values/ids.ts";
 import { dscheck, ROOT } from "../../cli/binary.ts";
 import spec from "../../fixtures/needs-ignored.ts";

@@ -1,8 +1,8 @@
 /** Step properties that see the action and the arguments of a step. Random specs test them too (support/written). */
 import { Record, Set } from "immutable";
 import { describe, expect, test } from "vitest";
+import { withNeededMessages } from "../../../src/engine/step/ignore-off.ts";
 import type { Model, ModelValue } from "../../../src/index.ts";
-import { withNeededMessages } from "../../../src/step/ignore-off.ts";
 import { exploreOnCluster } from "../../support/cluster.ts";
 import { type Explored, explore, modelOf } from "../../support/engine.ts";
 import { lasting, onDisk, resumed } from "../../support/resumption.ts";

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { ModelValue } from "../../../src/index.ts";
 import { BoundedPaths } from "../../../src/reduce/refute/bounded-paths.ts";
-import { systemFor } from "../../../src/reduce/traces.ts";
+import { systemFor } from "../../../src/reduce/sets/traces.ts";
 import { type Reporter, WorkerContext } from "../../../src/search/context.ts";
 import { modelOf, reusedMemory, searchOptions } from "../../support/engine.ts";
 

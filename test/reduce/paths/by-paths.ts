@@ -1,6 +1,7 @@
 /** The search by paths in this thread, with one worker and without the search of sets before it. */
 
-import { objectionIn } from "../../../src/plan/objection-error.ts";
+import { objectionIn } from "../../../src/engine/objections/objection-error.ts";
+import type { Violation } from "../../../src/engine/step/trace.ts";
 import { PathsProgram } from "../../../src/reduce/paths/program.ts";
 import { FOR_MESSAGES, followPlanHere } from "../../../src/search/attempt/in-thread.ts";
 import { caseBoard } from "../../../src/search/methods/case-board.ts";
@@ -8,7 +9,6 @@ import { type SearchOptions, withPlan } from "../../../src/search/options.ts";
 import { type Outcomes, wipeMemory } from "../../../src/search/worker.ts";
 import { takeSpecError } from "../../../src/spec/errors.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
-import type { Violation } from "../../../src/step/trace.ts";
 import { type Explored, reusedMemory, searchOptions, type TestOptions } from "../../support/engine.ts";
 
 /** Returns the outcomes, or the reason of the objection. As in a check, the search may start again without symmetry. */

@@ -1,6 +1,6 @@
 /** The search by paths in a check: when the plan chooses it, its workers, its limits and its reports. */
 import { afterAll, expect, test } from "vitest";
-import { EXIT } from "../../../src/system/errors.ts";
+import { EXIT } from "../../../src/base/errors.ts";
 import { dscheck, Scratch, specText } from "../../cli/binary.ts";
 
 const scratch = new Scratch();

@@ -1,7 +1,7 @@
 /** When a search of sets gives way: the forecast of its size, and the share of the search by paths. */
 import { expect, test } from "vitest";
 import wide from "../../../bench/paths/wide.ts";
-import { firstPlanOfPaths } from "../../../src/plan/paths.ts";
+import { firstPlanOfPaths } from "../../../src/engine/objections/paths.ts";
 import type { Branching } from "../../../src/reduce/paths/branching.ts";
 import { Forecast } from "../../../src/reduce/paths/forecast.ts";
 import { turnAfter } from "../../../src/reduce/paths/turns.ts";

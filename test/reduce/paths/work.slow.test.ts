@@ -1,8 +1,8 @@
 /** The work of the cases decides where a turn ends. So it must not depend on the evaluations that a worker's audit has chosen. */
 import { expect, test } from "vitest";
-import { planFor } from "../../../src/plan/plan.ts";
 import type { SolvedCase } from "../../../src/reduce/paths/cases/case.ts";
 import { objectionOfAttempt } from "../../../src/search/attempt/outcome.ts";
+import { planFor } from "../../../src/search/plan/plan.ts";
 import { specText } from "../../cli/binary.ts";
 import { bundledText, type TestOptions } from "../../support/engine.ts";
 

@@ -2,7 +2,7 @@
 import { Record } from "immutable";
 import { expect, test } from "vitest";
 import { assert } from "../../../src/index.ts";
-import { ALL_FIELDS, maskOf } from "../../../src/reduce/field-mask.ts";
+import { ALL_FIELDS, maskOf } from "../../../src/reduce/sets/field-mask.ts";
 import { modelOf } from "../../support/engine.ts";
 import { agreed, tracedIn } from "../agreement.ts";
 import { compareRounds } from "../compare.ts";

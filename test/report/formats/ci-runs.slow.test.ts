@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { packageVersion } from "../../../src/system/version.ts";
+import { packageVersion } from "../../../src/base/os/version.ts";
 import { dscheck, ROOT, Scratch, specText } from "../../cli/binary.ts";
 import { junitSuite, readDiagram, sarifErrors } from "../readers.ts";
 

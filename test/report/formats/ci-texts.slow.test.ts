@@ -2,7 +2,9 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { printable } from "../../../src/base/text/printable.ts";
 import { concluded } from "../../../src/check/notes/conclude.ts";
+import type { TraceMessage, Violation } from "../../../src/engine/step/trace.ts";
 import { githubReport } from "../../../src/report/formats/github.ts";
 import { junitDocument, junitReport } from "../../../src/report/formats/junit.ts";
 import { markdownReport } from "../../../src/report/formats/markdown.ts";
@@ -10,11 +12,9 @@ import { DIAGRAM_MAX, mermaidDiagram } from "../../../src/report/formats/mermaid
 import { SUMMARY_BYTES_MAX } from "../../../src/report/formats/page-size.ts";
 import type { ReportInput } from "../../../src/report/formats/report-input.ts";
 import { sarifReport } from "../../../src/report/formats/sarif.ts";
-import { printable } from "../../../src/report/printable.ts";
 import type { RunInfo } from "../../../src/report/run-info.ts";
 import { repositoryPath } from "../../../src/report/source-root.ts";
 import type { SearchResult } from "../../../src/search/result.ts";
-import type { TraceMessage, Violation } from "../../../src/step/trace.ts";
 import { junitSuite, readDiagram, sarifErrors } from "../readers.ts";
 import { reportInput, result, run, step, violation } from "../results.ts";
 

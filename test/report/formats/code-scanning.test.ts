@@ -1,6 +1,6 @@
 /** What GitHub code scanning makes of SARIF documents: which alert is which, what is shown, and what an upload replaces. */
 import { expect, test } from "vitest";
-import { ciSarif } from "../../../src/ci-gate/documents.ts";
+import { ciSarif } from "../../../src/changes/gate/documents.ts";
 import type { ReportInput } from "../../../src/report/formats/report-input.ts";
 import { sarifReport } from "../../../src/report/formats/sarif.ts";
 import type { SearchResult } from "../../../src/search/result.ts";

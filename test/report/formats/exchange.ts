@@ -1,6 +1,7 @@
 /** A counterexample by hand with all that trace formats must tell: ids, null, sets, tuples, messages, a fault. */
+
+import type { Itf, ItfState, TraceMessage, Violation } from "../../../src/engine/step/trace.ts";
 import type { RunInfo } from "../../../src/report/run-info.ts";
-import type { Itf, ItfState, TraceMessage, Violation } from "../../../src/step/trace.ts";
 import { run, step, violation } from "../results.ts";
 
 const vote = (to: string): Itf => ({ type: "Vote", from: "n1", to, term: 1 });

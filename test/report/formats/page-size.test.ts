@@ -1,10 +1,10 @@
 /** GitHub shows nothing of a job summary that is too large: no run may have one, whatever failed and however much it says. */
 import { describe, expect, test } from "vitest";
-import { ciMarkdown } from "../../../src/ci-gate/documents.ts";
+import { ciMarkdown } from "../../../src/changes/gate/documents.ts";
+import type { ItfState, Violation } from "../../../src/engine/step/trace.ts";
 import { markdownReport } from "../../../src/report/formats/markdown.ts";
 import type { ReportInput } from "../../../src/report/formats/report-input.ts";
 import type { SearchResult } from "../../../src/search/result.ts";
-import type { ItfState, Violation } from "../../../src/step/trace.ts";
 import { ciRow, reportInput, result, step, violation } from "../results.ts";
 
 /** actions/runner, FileCommandManager.cs: `AttachmentSizeLimit`. */

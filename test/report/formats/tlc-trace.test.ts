@@ -3,8 +3,8 @@
  * for a spec with these values.
  */
 import { expect, test } from "vitest";
+import type { Itf } from "../../../src/engine/step/trace.ts";
 import { tlcTrace } from "../../../src/report/formats/tlc-trace.ts";
-import type { Itf } from "../../../src/step/trace.ts";
 import { step, violation } from "../results.ts";
 import { EXCHANGE, EXCHANGE_RUN } from "./exchange.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { hang, keepingWhole } from "../../../src/base/text/layout.ts";
 import { broadcasts, namesText } from "../../../src/report/broadcasts.ts";
-import { hang, keepingWhole } from "../../../src/report/layout.ts";
 import { foldedChanges, stepSummary } from "../../../src/report/text/compact-step.ts";
 import { step } from "../results.ts";
 

@@ -1,9 +1,9 @@
 /** The end of a trace in the terminal: the nodes side by side. */
 import { expect, test } from "vitest";
+import type { Itf, ReadValue, Violation } from "../../../src/engine/step/trace.ts";
 import type { Declared } from "../../../src/report/run-info.ts";
 import { paintFor } from "../../../src/report/text/style.ts";
 import { violationLines, whyLines } from "../../../src/report/text/trace-text.ts";
-import type { Itf, ReadValue, Violation } from "../../../src/step/trace.ts";
 import { run, step, violation } from "../results.ts";
 
 const OPTIONS = { paint: paintFor(false), width: 80, fullStates: false, compact: true };

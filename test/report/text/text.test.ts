@@ -4,12 +4,12 @@
  */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import type { Itf, TraceMessage, Violation } from "../../../src/engine/step/trace.ts";
 import type { RunInfo } from "../../../src/report/run-info.ts";
 import { LABELS } from "../../../src/report/text/labels.ts";
 import { paintFor, wantsColour } from "../../../src/report/text/style.ts";
 import { textReport } from "../../../src/report/text/text.ts";
 import type { SearchResult } from "../../../src/search/result.ts";
-import type { Itf, TraceMessage, Violation } from "../../../src/step/trace.ts";
 import { PLAIN, result, run, step, violation, withDoubts } from "../results.ts";
 
 const golden = async (name: string, text: string): Promise<void> => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { Stepper } from "../../../src/engine/step/stepper.ts";
 import { Model } from "../../../src/spec/model/model.ts";
-import { Stepper } from "../../../src/step/stepper.ts";
 import { expectAgreement } from "../../support/agreement.ts";
 import { explore } from "../../support/engine.ts";
 

@@ -1,9 +1,9 @@
 /** An action is blamed for a lack of progress only if the property holds once the action is fair. */
 import { List } from "immutable";
 import { expect, test } from "vitest";
+import { Stepper } from "../../../src/engine/step/stepper.ts";
 import { missingFairnessOf } from "../../../src/search/liveness/missing-fairness.ts";
 import { defineSpec } from "../../../src/spec/index.ts";
-import { Stepper } from "../../../src/step/stepper.ts";
 
 type Kind = "eventually" | "infinitelyOften" | "eventuallyAlways";
 

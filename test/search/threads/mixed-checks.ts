@@ -3,7 +3,7 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { expect } from "vitest";
 import manifest from "../../../specs/manifest.ts";
-import { optionsOf } from "../../../src/ci-gate/recorded-check.ts";
+import { optionsOf } from "../../../src/changes/gate/recorded-check.ts";
 import type { Scratch } from "../../cli/binary.ts";
 import { writtenSpec } from "../../support/written/written-spec.ts";
 import { filesOf, MODELS } from "../../tla/models.ts";

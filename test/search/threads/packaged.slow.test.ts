@@ -1,8 +1,8 @@
 /** A spec that retires its thread makes every later job of its check load the engine again. */
 import { readdirSync, readFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
-import { bundle } from "../../../src/load/bundle.ts";
-import { inSpecs } from "../../../src/system/packaged.ts";
+import { inSpecs } from "../../../src/base/os/packaged.ts";
+import { bundle } from "../../../src/check/load/bundle.ts";
 import { Scratch } from "../../cli/binary.ts";
 import { inOneProcess } from "./in-one-process.ts";
 

@@ -6,7 +6,7 @@
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import manifest from "../../../specs/manifest.ts";
-import { optionsOf } from "../../../src/ci-gate/recorded-check.ts";
+import { optionsOf } from "../../../src/changes/gate/recorded-check.ts";
 import { inMemory, type Spark, startSpark } from "./spark.ts";
 
 const TEMPORAL = new Set(["eventually", "leadsTo", "infinitelyOften", "eventuallyAlways"]);

@@ -18,12 +18,12 @@ const SHORT_LIVED = ["driver", "executor"].map(
 const require = createRequire(import.meta.url);
 const built = {
   ...(require("../../../dist/check/run/in-this-process.js") as typeof import("../../../src/check/run/in-this-process.ts")),
-  ...(require("../../../dist/options/options.js") as typeof import("../../../src/options/options.ts")),
+  ...(require("../../../dist/check/options/options.js") as typeof import("../../../src/check/options/options.ts")),
   ...(require("../../../dist/spark/spark-driver.js") as typeof import("../../../src/spark/spark-driver.ts")),
   ...(require("../../../dist/spark/spark-search.js") as typeof import("../../../src/spark/spark-search.ts")),
 };
 
-export type RawOptions = import("../../../src/options/options.ts").RawOptions;
+export type RawOptions = import("../../../src/check/options/options.ts").RawOptions;
 
 /** What does not depend on who has the states: all but time, memory, workers, and what only all values or states give. */
 export type Lasting = Omit<CheckReport, "time" | "memory" | "workers" | "warnings" | "secondOpinion">;

@@ -1,7 +1,7 @@
 /** Executors that are lost, or do not see the storage. On real Spark: test/spark/real/standalone.test.ts. */
 import { afterAll, describe, expect, test } from "vitest";
+import { EXIT } from "../../../src/base/errors.ts";
 import { ExecutorWatch } from "../../../src/spark/setup/executor-watch.ts";
-import { EXIT } from "../../../src/system/errors.ts";
 import { ROOT, Scratch } from "../../cli/binary.ts";
 import { type Machines, onMockSpark, type Storage } from "../../support/mock-spark.ts";
 import { NO_SPARK } from "../../support/platform.ts";

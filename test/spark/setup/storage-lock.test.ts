@@ -1,8 +1,8 @@
 /** The lock on --storage, with a simulated clock. On real Spark: test/spark/real/lock.test.ts. */
 import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
+import { type Holder, thisProcess } from "../../../src/base/os/lock-holder.ts";
 import { type Claim, StorageLock } from "../../../src/spark/setup/storage-lock.ts";
-import { type Holder, thisProcess } from "../../../src/system/lock-holder.ts";
 
 const REMOTE: Holder = { pid: 7, started: "1", host: "far", place: "far" };
 

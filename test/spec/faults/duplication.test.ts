@@ -1,8 +1,8 @@
 /** Duplicates on the networks that merge equal sends. */
 import { describe, expect, test } from "vitest";
+import { Stepper } from "../../../src/engine/step/stepper.ts";
 import type { FaultAmount, Model, ModelValue } from "../../../src/index.ts";
 import type { NetworkKind } from "../../../src/spec/networks.ts";
-import { Stepper } from "../../../src/step/stepper.ts";
 import { ALL_STEPS, expectSameFindings, skipping } from "../../engine/idle/compare.ts";
 import { agreed, ordinary, tracedIn } from "../../reduce/agreement.ts";
 import { explore, modelOf } from "../../support/engine.ts";

@@ -1,6 +1,7 @@
 /** Faults that may happen any number of times. */
 import { Record } from "immutable";
 import { expect, test } from "vitest";
+import { Stepper } from "../../../src/engine/step/stepper.ts";
 import {
   defineSpec,
   type FaultAmount,
@@ -10,7 +11,6 @@ import {
   type StandardFaultName,
 } from "../../../src/index.ts";
 import { computesWith } from "../../../src/spec/source-facts.ts";
-import { Stepper } from "../../../src/step/stepper.ts";
 import { agreed, ordinary } from "../../reduce/agreement.ts";
 import { lintText } from "../../sanitizer/lint/lint-text.ts";
 import { explore, modelOf } from "../../support/engine.ts";

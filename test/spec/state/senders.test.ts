@@ -1,6 +1,6 @@
 /** Asking for the messages of one sender, if messages have no sender. */
 import { expect, test } from "vitest";
-import { refiningSpec } from "../../../src/diff/refinement/refining-spec.ts";
+import { refiningSpec } from "../../../src/check/refinement/refining-spec.ts";
 import { defineRefinement, defineSpec, type Model } from "../../../src/index.ts";
 import type { Id } from "../../../src/spec/values/ids.ts";
 import { explore, modelOf } from "../../support/engine.ts";

@@ -13,7 +13,7 @@ const threads = require("node:worker_threads");
 const BYTECODE = "bytecode of dist/chunks";
 
 /**
- * Returns a script whose value is the function that src/build/load-chunk.js makes of a chunk.
+ * Returns a script whose value is the function that scripts/build/load-chunk.js makes of a chunk.
  * @param {string} url
  * @param {string} text
  * @param {Uint8Array} [cachedData]

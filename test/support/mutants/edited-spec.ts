@@ -5,10 +5,10 @@ import { join } from "node:path";
 import { build } from "esbuild";
 import * as immutable from "immutable";
 import { type CheckOptions, check } from "../../../dist/index.js";
+import { inSpecs } from "../../../src/base/os/packaged.ts";
+import { mutantsIn } from "../../../src/changes/mutate/mutants.ts";
 import * as dscheck from "../../../src/index.ts";
-import { mutantsIn } from "../../../src/mutate/mutants.ts";
 import type { Spec } from "../../../src/spec/define-spec.ts";
-import { inSpecs } from "../../../src/system/packaged.ts";
 
 export interface EditedFile {
   readonly name: string;

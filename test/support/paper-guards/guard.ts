@@ -1,5 +1,5 @@
 /** A guard of a paper, and what happens to a packaged spec without it. specs/GUARDS.md is generated from these data. */
-import type { CheckConfig } from "../../../src/ci-gate/config.ts";
+import type { CheckConfig } from "../../../src/changes/gate/config.ts";
 
 /** A check that passes in dscheck.config.ts or in the manifest. The path of its spec starts in specs/. */
 export type Check = Pick<CheckConfig, "spec" | "parameters" | "faults" | "reduce" | "deadlock">;

@@ -1,8 +1,8 @@
 /** Runs the searches of `dscheck diff --reductions` in this thread. */
 
-import { ComparedSearches } from "../../../src/diff/reductions/comparisons.ts";
-import type { ComparedSearch } from "../../../src/diff/reductions/reductions-report.ts";
-import { planFor } from "../../../src/plan/plan.ts";
+import { ComparedSearches } from "../../../src/changes/diff/reductions/comparisons.ts";
+import type { ComparedSearch } from "../../../src/changes/diff/reductions/reductions-report.ts";
+import { planFor } from "../../../src/search/plan/plan.ts";
 import { searchHere } from "../../../src/search/search-here.ts";
 import type { Spec } from "../../../src/spec/define-spec.ts";
 import type { ParameterValue } from "../../../src/spec/parameters.ts";

@@ -8,8 +8,8 @@ import { readFileSync } from "node:fs";
 import { totalmem } from "node:os";
 import { fileURLToPath } from "node:url";
 import { afterAll, vi, type WorkerGlobalState } from "vitest";
-import { slashed } from "../../../src/system/paths.ts";
-import { specScope } from "../../../src/util/spec-scope.ts";
+import { slashed } from "../../../src/base/os/paths.ts";
+import { specScope } from "../../../src/base/spec-scope.ts";
 import { watchLastingChanges } from "./lasting-changes.ts";
 
 const ROOT = slashed(fileURLToPath(new URL("../../../", import.meta.url)));

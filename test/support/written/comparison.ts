@@ -1,13 +1,13 @@
 /** What a search must find in a written spec: what the oracles find, however it is made. */
 import { expect } from "vitest";
 import { offForTemporal } from "../../../src/engine/ignore/ignore-off.ts";
+import type { TraceStep, Violation } from "../../../src/engine/step/trace.ts";
 import { STOP } from "../../../src/engine/stop.ts";
 import type { SearchResult } from "../../../src/search/result.ts";
 import { SpecError } from "../../../src/spec/errors.ts";
 import { isTemporal } from "../../../src/spec/model/definitions.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
 import type { IgnoreOff } from "../../../src/spec/state/ignoring.ts";
-import type { TraceStep, Violation } from "../../../src/step/trace.ts";
 import { expectOutcomes, expectTraces } from "../agreement.ts";
 import { bundledText, type Explored, explore } from "../engine.ts";
 import { FairOracle } from "../fair-oracle.ts";

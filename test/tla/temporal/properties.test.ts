@@ -1,8 +1,8 @@
 /** Temporal formulas, action constraints and views: TLC's results, and what dscheck says beyond them. */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { EXIT } from "../../../src/system/errors.ts";
-import { codeOfKind } from "../../../src/system/exit-code.ts";
+import { EXIT } from "../../../src/base/errors.ts";
+import { codeOfKind } from "../../../src/check/errors/exit-code.ts";
 import { type Explored, explore } from "../../support/engine.ts";
 import { CASES, lamp, modelOf, mutex, SERVED, STRONG, type TlaCase, viewed, WEAK } from "./cases.ts";
 

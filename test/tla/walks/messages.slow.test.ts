@@ -1,9 +1,9 @@
 /** The guessed nodes and networks of TLA+ specs, and the messages that traces then show. */
 import { expect, test } from "vitest";
+import type { TraceStep } from "../../../src/engine/step/trace.ts";
 import { changesBesideMessages } from "../../../src/report/changes.ts";
 import { MESSAGE_WORDS } from "../../../src/report/itf.ts";
 import { fateOf, followMessages } from "../../../src/report/messages.ts";
-import type { TraceStep } from "../../../src/step/trace.ts";
 import { explore } from "../../support/engine.ts";
 import type { TlaCase } from "../models.ts";
 import { modelOf } from "../support.ts";

@@ -6,7 +6,7 @@ import { type BundledSpec, bundled } from "../../support/engine.ts";
 
 let spec: BundledSpec;
 beforeAll(async () => {
-  spec = await bundled("test/driver/fixtures/store.ts");
+  spec = await bundled("test/real-code/driver/fixtures/store.ts");
 });
 afterAll(() => spec.dispose());
 

@@ -2,7 +2,6 @@
 import { is, List, Set } from "immutable";
 import { afterEach, expect, test, vi } from "vitest";
 import { fullRaftParameters, raftLibrary } from "../../../specs/raft/library.ts";
-import { stateValue } from "../../../src/driver/state-values.ts";
 import { watchCalls } from "../../../src/engine/evaluation/call-frame.ts";
 import {
   type DriverFunction,
@@ -12,6 +11,7 @@ import {
   type StateView,
   value,
 } from "../../../src/index.ts";
+import { stateValue } from "../../../src/real-code/driver/state-values.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
 import { LiveSystem } from "../../../src/walks/live/live-system.ts";
 import { OutageSchedule } from "../../../src/walks/live/outages.ts";
@@ -96,7 +96,9 @@ function compared(modelOf: () => Model, limits: Limits): { fast: Walked; plain: 
   return { fast, plain };
 }
 
-const { fullRaft } = (await import(new URL("../../driver/fixtures/full-raft.mjs", import.meta.url).href)) as {
+const { fullRaft } = (await import(
+  new URL("../../real-code/driver/fixtures/full-raft.mjs", import.meta.url).href
+)) as {
   fullRaft: (bug: string, hello: object) => DriverFunction;
 };
 

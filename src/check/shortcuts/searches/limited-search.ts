@@ -1,15 +1,15 @@
 /** The searches that test a shortcut. Only states limit them, so their results do not depend on the machine. */
 
-import type { ParameterValues } from "../../../bounds/declare.ts";
+import type { Violation } from "../../../engine/step/trace.ts";
 import { STOP, stopTraits } from "../../../engine/stop.ts";
-import { planFor } from "../../../plan/plan.ts";
 import { FOR_MESSAGES } from "../../../search/attempt/in-thread.ts";
+import type { ParameterValues } from "../../../search/bounds/declare.ts";
 import type { SearchOptions } from "../../../search/options.ts";
+import { planFor } from "../../../search/plan/plan.ts";
 import { type AttemptSetup, type Chosen, type Searched, searchHere } from "../../../search/search-here.ts";
 import type { Spec } from "../../../spec/define-spec.ts";
 import { isTemporal } from "../../../spec/model/definitions.ts";
 import type { Model } from "../../../spec/model/model.ts";
-import type { Violation } from "../../../step/trace.ts";
 import { makeRoomForSearch, SEARCH_BYTES_MAX } from "./test-memory.ts";
 
 /** The settings and the results of the check whose shortcuts are tested. */

@@ -1,6 +1,7 @@
 /** Divides the check's memory limit among the threads and searches that test its shortcuts. */
-import { collectGarbage } from "../../../search/system/reserved.ts";
-import { specScope } from "../../../util/spec-scope.ts";
+
+import { specScope } from "../../../base/spec-scope.ts";
+import { collectGarbage } from "../../../search/memory/reserved.ts";
 
 /** The memory limit of one search. It does not depend on the number of threads, because it can decide a result. */
 export const SEARCH_BYTES_MAX = 2 ** 29;

@@ -1,11 +1,11 @@
 /** Searches the first levels of a model as if the spec had called `m.ignore`. */
 
+import { orElse } from "../../../base/errors.ts";
 import { STOP } from "../../../engine/stop.ts";
 import { type Chosen, searchHere } from "../../../search/search-here.ts";
 import type { SourceLocation } from "../../../spec/call-site.ts";
 import type { ActionDefinition } from "../../../spec/model/definitions.ts";
 import type { Model } from "../../../spec/model/model.ts";
-import { orElse } from "../../../system/errors.ts";
 import type { AskedModel } from "./question.ts";
 
 export interface IgnoreTrial {

@@ -1,14 +1,14 @@
 /** Finds the parameters that keep a shortcut off, or a goal out of reach. */
 
-import type { ParameterValues } from "../../../bounds/declare.ts";
-import { ModelSpace } from "../../../bounds/space.ts";
+import { packageVersion } from "../../../base/os/version.ts";
 import type { Need } from "../../../report/run-info.ts";
+import type { ParameterValues } from "../../../search/bounds/declare.ts";
+import { ModelSpace } from "../../../search/bounds/space.ts";
 import type { Spec } from "../../../spec/define-spec.ts";
 import { STANDARD_FAULT_NAMES } from "../../../spec/faults/index.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import { SHORTCUTS_OFF } from "../../../spec/shortcuts/switch.ts";
 import { MODEL_OF } from "../../../spec/variants/former-models.ts";
-import { packageVersion } from "../../../system/version.ts";
 import { selectsVersion } from "../../compare/repair.ts";
 import { type Setting, Settings } from "./settings.ts";
 

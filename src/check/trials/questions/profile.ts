@@ -1,8 +1,8 @@
 /** The facts about a model that the search of other sizes needs, and that only its declarations show. */
 
-import type { ParameterValues } from "../../../bounds/declare.ts";
-import { type Resizing, resizingsOf } from "../../../bounds/resizing.ts";
 import { mayReduce, whyNotReduced } from "../../../reduce/reduce-off.ts";
+import type { ParameterValues } from "../../../search/bounds/declare.ts";
+import { type Resizing, resizingsOf } from "../../../search/bounds/resizing.ts";
 import type { AskedModel } from "./question.ts";
 
 export interface Profile {

@@ -1,7 +1,7 @@
 /** Finds parameter values with which a spec declares a model of some kind. It declares models, but searches none. */
 
-import type { ParameterValues } from "../../../bounds/declare.ts";
-import { type SizedModel, startableWith } from "../../../bounds/declare.ts";
+import type { ParameterValues } from "../../../search/bounds/declare.ts";
+import { type SizedModel, startableWith } from "../../../search/bounds/declare.ts";
 import type { Spec } from "../../../spec/define-spec.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import type { ParameterValue } from "../../../spec/parameters.ts";

@@ -1,19 +1,19 @@
 /** Tests the commands that look beyond the bounds of a check. */
 
 import { isDeepStrictEqual } from "node:util";
-import type { ParameterValues } from "../../../bounds/declare.ts";
-import { canStart, type SizedModel } from "../../../bounds/declare.ts";
-import { limitsOf } from "../../../bounds/sizes.ts";
-import type { LoadedFile } from "../../../load/load-spec.ts";
-import type { Proposal } from "../../../options/changes.ts";
-import { withValues } from "../../../options/changes.ts";
-import type { GivenParameter } from "../../../options/option-table.ts";
-import { type CheckedOptions, checkOptions } from "../../../options/options.ts";
-import { checkVary } from "../../../simulate/vary.ts";
+import { orElse } from "../../../base/errors.ts";
+import type { ParameterValues } from "../../../search/bounds/declare.ts";
+import { canStart, type SizedModel } from "../../../search/bounds/declare.ts";
+import { limitsOf } from "../../../search/bounds/sizes.ts";
 import type { Spec } from "../../../spec/define-spec.ts";
-import { orElse } from "../../../system/errors.ts";
 import { VariedModels } from "../../../walks/varied-models.ts";
+import type { LoadedFile } from "../../load/load-spec.ts";
+import type { Proposal } from "../../options/changes.ts";
+import { withValues } from "../../options/changes.ts";
+import type { GivenParameter } from "../../options/option-table.ts";
+import { type CheckedOptions, checkOptions } from "../../options/options.ts";
 import { modelFor } from "../../prepare/prepare.ts";
+import { checkVary } from "../../simulate/vary.ts";
 import type { AskedModel } from "./question.ts";
 
 /** Returns the first candidate that the spec accepts and that leaves the searched bounds; else null. */

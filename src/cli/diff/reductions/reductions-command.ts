@@ -1,23 +1,23 @@
 /** `dscheck diff SPEC --reductions`: tests on a small model whether the reductions of `m.reduces` lose a behaviour. */
 
-import { policyFor, withNotes } from "../../../check/notes/conclude.ts";
-import { type VersionSource, type VersionThread, versionThread } from "../../../diff/diff-version.ts";
+import { EXIT, UserError, wrongOption } from "../../../base/errors.ts";
+import { interruptible, stopHandlingInterrupts } from "../../../base/os/interrupt.ts";
+import { type VersionSource, type VersionThread, versionThread } from "../../../changes/diff/diff-version.ts";
 import {
   type ComparedSearch,
   differs,
   type ReductionsInput,
   reductionsReport,
-} from "../../../diff/reductions/reductions-report.ts";
+} from "../../../changes/diff/reductions/reductions-report.ts";
+import type { Arguments } from "../../../check/command-line/arguments.ts";
+import { notePolicyIn, resources } from "../../../check/command-line/raw-options.ts";
+import { expectKinds, reportTargets, writeTexts } from "../../../check/command-line/report-files.ts";
+import { jsonText, paint, print, width } from "../../../check/command-line/terminal.ts";
+import { policyFor, withNotes } from "../../../check/notes/conclude.ts";
+import { LIMITED_REPORTS } from "../../../check/options/option-table.ts";
+import { checkOptions } from "../../../check/options/options.ts";
 import { stopTraits } from "../../../engine/stop.ts";
-import type { Arguments } from "../../../io/arguments.ts";
-import { notePolicyIn, resources } from "../../../io/raw-options.ts";
-import { expectKinds, reportTargets, writeTexts } from "../../../io/report-files.ts";
-import { jsonText, paint, print, width } from "../../../io/terminal.ts";
-import { LIMITED_REPORTS } from "../../../options/option-table.ts";
-import { checkOptions } from "../../../options/options.ts";
 import { paintFor } from "../../../report/text/style.ts";
-import { EXIT, UserError, wrongOption } from "../../../system/errors.ts";
-import { interruptible, stopHandlingInterrupts } from "../../../system/interrupt.ts";
 import { givenTexts, parametersOfOne } from "../diff-parameters.ts";
 import { reductionsText } from "./reductions-text.ts";
 

@@ -1,4 +1,6 @@
 /** Formats the result of `dscheck diff --reductions`: a lost behaviour, a row for each search, and the verdict. */
+
+import { columns, grouped, hang, listed } from "../../../base/text/layout.ts";
 import {
   type ComparedSearch,
   compareLosses,
@@ -6,9 +8,8 @@ import {
   type Loss,
   type ReductionsInput,
   type ReductionsReport,
-} from "../../../diff/reductions/reductions-report.ts";
+} from "../../../changes/diff/reductions/reductions-report.ts";
 import { conclusionOf } from "../../../report/conclusion.ts";
-import { columns, grouped, hang, listed } from "../../../report/layout.ts";
 import { noteLines } from "../../../report/text/notes-text.ts";
 import type { Paint } from "../../../report/text/style.ts";
 import { violationLines } from "../../../report/text/trace-text.ts";

@@ -1,12 +1,12 @@
 /** A scenario or a recorded trace in place of the first spec of `diff`. It names that spec, its parameters and its failure. */
 
 import { extname } from "node:path";
-import type { KnownTrace } from "../../../diff/repair/known-trace.ts";
-import type { Subject } from "../../../diff/repair/subject.ts";
-import type { Arguments } from "../../../io/arguments.ts";
-import { SpecThread } from "../../../load/spec-thread.ts";
+import { EXIT, UserError, wrongOption } from "../../../base/errors.ts";
+import type { KnownTrace } from "../../../changes/diff/repair/known-trace.ts";
+import type { Subject } from "../../../changes/diff/repair/subject.ts";
+import type { Arguments } from "../../../check/command-line/arguments.ts";
+import { SpecThread } from "../../../check/load/spec-thread.ts";
 import type { ParameterValue } from "../../../spec/parameters.ts";
-import { EXIT, UserError, wrongOption } from "../../../system/errors.ts";
 
 const EXTENSIONS = [".yaml", ".yml", ".json"];
 
@@ -49,7 +49,7 @@ export async function traceOfScenario({ file }: GivenScenario, bug: Subject): Pr
 }
 
 function replayThread() {
-  return new SpecThread<typeof import("../../../io/traces/replay-file.ts")>(
-    new URL("../../../io/traces/replay-file.js", import.meta.url),
+  return new SpecThread<typeof import("../../../check/trace-files/replay-file.ts")>(
+    new URL("../../../check/trace-files/replay-file.js", import.meta.url),
   );
 }

@@ -1,24 +1,28 @@
 /** `--max-nodes` of `diff` and `reproduce`, and `diff` with a known trace: shows that a repair holds in models in which its bug fails. */
 
 import { isDeepStrictEqual } from "node:util";
+import { EXIT, wrongOption } from "../../../base/errors.ts";
+import { interruptible, stopHandlingInterrupts } from "../../../base/os/interrupt.ts";
+import { packageVersion } from "../../../base/os/version.ts";
+import { type VersionSource, type VersionThread, versionThread } from "../../../changes/diff/diff-version.ts";
+import { Growth, type RowListener } from "../../../changes/diff/repair/growth.ts";
+import type { KnownTrace } from "../../../changes/diff/repair/known-trace.ts";
+import {
+  type RepairReport,
+  type RepairTable,
+  repairOutcome,
+} from "../../../changes/diff/repair/repair-report.ts";
+import type { Pair, Subject } from "../../../changes/diff/repair/subject.ts";
+import type { Arguments } from "../../../check/command-line/arguments.ts";
+import { notePolicyIn, rawOptions } from "../../../check/command-line/raw-options.ts";
+import { expectKinds, reportTargets, writeTexts } from "../../../check/command-line/report-files.ts";
+import { jsonText, paint, print, width } from "../../../check/command-line/terminal.ts";
 import { policyFor, withNotes } from "../../../check/notes/conclude.ts";
-import { type VersionSource, type VersionThread, versionThread } from "../../../diff/diff-version.ts";
-import { Growth, type RowListener } from "../../../diff/repair/growth.ts";
-import type { KnownTrace } from "../../../diff/repair/known-trace.ts";
-import { type RepairReport, type RepairTable, repairOutcome } from "../../../diff/repair/repair-report.ts";
-import type { Pair, Subject } from "../../../diff/repair/subject.ts";
-import type { Arguments } from "../../../io/arguments.ts";
-import { notePolicyIn, rawOptions } from "../../../io/raw-options.ts";
-import { expectKinds, reportTargets, writeTexts } from "../../../io/report-files.ts";
-import { jsonText, paint, print, width } from "../../../io/terminal.ts";
-import { OptionReader } from "../../../options/option-reader.ts";
-import { LIMITED_REPORTS } from "../../../options/option-table.ts";
-import { checkOptions, type RawOptions } from "../../../options/options.ts";
+import { OptionReader } from "../../../check/options/option-reader.ts";
+import { LIMITED_REPORTS } from "../../../check/options/option-table.ts";
+import { checkOptions, type RawOptions } from "../../../check/options/options.ts";
 import { paintFor } from "../../../report/text/style.ts";
 import { wholeNumber } from "../../../spec/numbers.ts";
-import { EXIT, wrongOption } from "../../../system/errors.ts";
-import { interruptible, stopHandlingInterrupts } from "../../../system/interrupt.ts";
-import { packageVersion } from "../../../system/version.ts";
 import { hasScenario } from "./given-scenario.ts";
 import { bugText, repairText, restOfRow, verdictText, withSizes } from "./repair-text.ts";
 

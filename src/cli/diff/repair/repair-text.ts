@@ -1,6 +1,8 @@
 /** Formats the result of `--max-nodes`: a row for each model, and the verdict. */
 
-import type { BugRow, SizeOfTable } from "../../../diff/repair/growth.ts";
+import { groups } from "../../../base/maps.ts";
+import { capital, columns, hang, listed, plural } from "../../../base/text/layout.ts";
+import type { BugRow, SizeOfTable } from "../../../changes/diff/repair/growth.ts";
 import {
   GOAL_UNKNOWN,
   isCounted,
@@ -11,12 +13,10 @@ import {
   type RepairRow,
   type RepairSearch,
   sizesOf,
-} from "../../../diff/repair/repair-report.ts";
+} from "../../../changes/diff/repair/repair-report.ts";
 import { assumedInWords } from "../../../report/assumptions.ts";
-import { capital, columns, hang, listed, plural } from "../../../report/layout.ts";
 import { noteLines } from "../../../report/text/notes-text.ts";
 import type { Paint } from "../../../report/text/style.ts";
-import { groups } from "../../../util/maps.ts";
 import { VERDICTS } from "../behaviour-diff-text.ts";
 
 interface Style {

@@ -1,11 +1,11 @@
 /** TLC's messages for the result of a search: the errors or the line of success, the coverage and the counts. */
 
+import { EXIT } from "../../../base/errors.ts";
 import type { FinishedRun } from "../../../check/run/in-this-process.ts";
 import { judgementOf } from "../../../report/conclusion.ts";
 import { inNotation } from "../../../report/notation.ts";
 import type { Declared } from "../../../report/run-info.ts";
 import type { SearchResult } from "../../../search/result.ts";
-import { EXIT } from "../../../system/errors.ts";
 import { failureMessages, ownWording, violationHeadings, violationMessages } from "./errors.ts";
 import { CODE, error, info, type Message, type OutputStyle, timestamp } from "./message.ts";
 import { progressMessage } from "./progress.ts";

@@ -1,10 +1,10 @@
 /** TLC's error messages: for violations, for failed evaluations, and for specs that do not load. */
 
+import { EXIT } from "../../../base/errors.ts";
+import type { ErrorData } from "../../../check/errors/error-data.ts";
+import type { Place, Violation } from "../../../engine/step/trace.ts";
 import type { RunInfo } from "../../../report/run-info.ts";
 import type { SearchResult, UntracedViolation } from "../../../search/result.ts";
-import type { Place, Violation } from "../../../step/trace.ts";
-import type { ErrorData } from "../../../system/error-data.ts";
-import { EXIT } from "../../../system/errors.ts";
 import { CODE, error, type Message, moduleOf, type OutputStyle, rangeText } from "./message.ts";
 import { stateLines, traceMessages } from "./trace.ts";
 

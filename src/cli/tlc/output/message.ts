@@ -1,7 +1,7 @@
 /** TLC's messages. The codes and the wording are an interface: scripts and editors match them exactly. */
 import { parse } from "node:path";
-import { logLine } from "../../../report/printable.ts";
-import type { Place } from "../../../step/trace.ts";
+import { logLine } from "../../../base/text/printable.ts";
+import type { Place } from "../../../engine/step/trace.ts";
 
 export const CODE = {
   general: 1000,

@@ -1,6 +1,7 @@
 /** The output of TLC's parser, SANY. Editors read it for the paths of modules, and for the places of syntax errors. */
-import type { ErrorData } from "../../../system/error-data.ts";
-import { EXIT } from "../../../system/errors.ts";
+
+import { EXIT } from "../../../base/errors.ts";
+import type { ErrorData } from "../../../check/errors/error-data.ts";
 import { CODE, info, type Message, moduleOf, rangeText } from "./message.ts";
 
 /** `modules` are absolute paths. `refusal` is the error that has ended the run, if any. */

@@ -1,5 +1,5 @@
 /** TLC's messages about a running search. */
-import { grouped } from "../../../report/layout.ts";
+import { grouped } from "../../../base/text/layout.ts";
 import type { Progress } from "../../../search/result.ts";
 import { CODE, info, type Message, type OutputStyle, timestamp } from "./message.ts";
 

@@ -1,10 +1,10 @@
 /** Decides which of TLC's messages are due at each stage of a run. Each method returns text for standard output. */
 
+import { EXIT } from "../../../base/errors.ts";
+import { packageVersion } from "../../../base/os/version.ts";
+import type { ErrorData } from "../../../check/errors/error-data.ts";
 import type { FinishedRun } from "../../../check/run/in-this-process.ts";
 import type { Progress } from "../../../search/result.ts";
-import type { ErrorData } from "../../../system/error-data.ts";
-import { EXIT } from "../../../system/errors.ts";
-import { packageVersion } from "../../../system/version.ts";
 import type { RunningLog } from "../../check/check-command.ts";
 import { closingMessages } from "./closing.ts";
 import { refusalMessages } from "./errors.ts";

@@ -1,6 +1,7 @@
 /** A counterexample as TLC prints it. States are numbered from 1. */
+
+import type { Place, TraceStep, Violation } from "../../../engine/step/trace.ts";
 import { format } from "../../../report/itf.ts";
-import type { Place, TraceStep, Violation } from "../../../step/trace.ts";
 import { CODE, error, info, type Message, type OutputStyle, rangeText } from "./message.ts";
 
 export function traceMessages(

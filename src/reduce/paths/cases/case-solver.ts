@@ -1,5 +1,6 @@
 /** One worker's means to solve cases. A result depends only on its job, and not on the cases that the worker has solved before. */
 
+import { cached } from "../../../base/maps.ts";
 import { dismissSpecError } from "../../../engine/evaluation/evaluate-spec.ts";
 import { CapacityError } from "../../../engine/parts/capacity-error.ts";
 import { initialStates } from "../../../search/bfs/initial-states.ts";
@@ -7,7 +8,6 @@ import type { WorkerContext } from "../../../search/context.ts";
 import { SpecError } from "../../../spec/errors.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import { noInitialState } from "../../../spec/model/wording.ts";
-import { cached } from "../../../util/maps.ts";
 import { Abstraction } from "../abstraction.ts";
 import { type FirstWalks, firstWalks } from "../confirm/first-walks.ts";
 import { RealModel } from "../confirm/real-model.ts";

@@ -5,7 +5,7 @@
  * This search is part of the proof: if it ends without an answer, the paths are excluded. So its key has the whole state, and
  * it drops a state only for an equal one with more messages.
  */
-import { cached } from "../../../util/maps.ts";
+import { cached } from "../../../base/maps.ts";
 import type { Paths } from "../formula/models.ts";
 import type { Graph, Vertex } from "../graph/graph.ts";
 import { type Call, type Message, NO_BUDGET, type Outcome } from "../local/calls.ts";

@@ -5,8 +5,8 @@
  *
  * The model of a behaviour makes its moves and its last vertices true, and then the least set of gates that follows.
  */
-import { addTo, cached } from "../../../util/maps.ts";
-import { ABSENT, PairMap } from "../../tables.ts";
+import { addTo, cached } from "../../../base/maps.ts";
+import { ABSENT, PairMap } from "../../sets/tables.ts";
 import type { Edge, Graph, Move, Offer, Vertex } from "../graph/graph.ts";
 import type { Label, Message } from "../local/calls.ts";
 import type { Literal } from "../sat/cnf.ts";

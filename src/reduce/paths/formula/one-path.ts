@@ -2,7 +2,7 @@
  * Lemma 7: the clauses which say that a node's moves form one walk. A walk leaves each strongly connected component of the
  * graph at most once, or ends in it. Inside a component it may repeat vertices, so the clauses for that are added on demand.
  */
-import { componentFinder } from "../../../util/components.ts";
+import { componentFinder } from "../../../base/components.ts";
 import type { Move, NodeGraph, Vertex } from "../graph/graph.ts";
 import { type Literal, not } from "../sat/cnf.ts";
 import { FALSE } from "./circuit.ts";

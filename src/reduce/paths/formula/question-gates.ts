@@ -3,9 +3,10 @@
  * and each budget has the case's rest. So a predicate may read all nodes there. A step property fails on a move that is taken,
  * and an action throws in a step that is offered at the end.
  */
+
+import { addTo, cached, groups } from "../../../base/maps.ts";
 import type { Check, CheckInstance } from "../../../engine/properties/check.ts";
 import type { Renaming } from "../../../engine/symmetry/renamings.ts";
-import { addTo, cached, groups } from "../../../util/maps.ts";
 import type { Vertex } from "../graph/graph.ts";
 import type { Answer } from "../local/answers.ts";
 import { BUDGETS, type Place } from "../local/layout.ts";

@@ -3,8 +3,8 @@
  * vertex. The builder offers every message that any node can send to every vertex of its receiver. It tries all combinations
  * of the weak values there, every vertex of the shared cells, and every amount of a budget that the case passes.
  */
-import { addTo } from "../../../util/maps.ts";
-import { ABSENT, PairMap } from "../../tables.ts";
+import { addTo } from "../../../base/maps.ts";
+import { ABSENT, PairMap } from "../../sets/tables.ts";
 import type { Abstraction } from "../abstraction.ts";
 import {
   type Call,

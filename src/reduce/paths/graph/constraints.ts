@@ -3,7 +3,7 @@
  * the other nodes complete it to such a state. An excluded vertex stays in the graph, because its states are still checked.
  * No formula mentions a constraint.
  */
-import { groups } from "../../../util/maps.ts";
+import { groups } from "../../../base/maps.ts";
 import type { Answer } from "../local/answers.ts";
 import { BUDGETS, type Place } from "../local/layout.ts";
 import type { Branch, Memoized } from "../local/tree.ts";

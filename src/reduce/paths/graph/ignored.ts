@@ -3,10 +3,11 @@
  * no queue. The search drops no message, so no verdict rests on them. But the other searches refuse a false claim, and this
  * one must not hide it.
  */
+
+import { cached } from "../../../base/maps.ts";
 import { ignores } from "../../../engine/evaluation/evaluate-spec.ts";
 import { Recorder } from "../../../engine/evaluation/observe.ts";
 import type { Link } from "../../../engine/ignore/ignored.ts";
-import { cached } from "../../../util/maps.ts";
 import type { Message } from "../local/calls.ts";
 import { Refinement } from "../local/fields.ts";
 import { BUDGETS, type Layout } from "../local/layout.ts";

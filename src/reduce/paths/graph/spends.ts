@@ -2,8 +2,8 @@
  * Lemma 3: the spends of a behaviour form a multiset of classes, and a vertex's mask says which of them its node has made.
  * Equal spends get their bits in the order of time.
  */
-import { cached } from "../../../util/maps.ts";
-import { Rows } from "../../tables.ts";
+import { cached } from "../../../base/maps.ts";
+import { Rows } from "../../sets/tables.ts";
 import { UNREAD } from "../local/calls.ts";
 import type { Layout } from "../local/layout.ts";
 import type { Row } from "../local/rows.ts";

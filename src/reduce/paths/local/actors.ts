@@ -3,10 +3,11 @@
  * changes no verdict. All instances of an action use the same parameter. symmetry/instances.ts tests that a renamed instance gets
  * the renamed node.
  */
+
+import { groups } from "../../../base/maps.ts";
 import type { Engine } from "../../../engine/engine.ts";
 import type { Instance } from "../../../engine/evaluation/instances.ts";
 import { writesOf } from "../../../engine/transitions/action-evaluations.ts";
-import { groups } from "../../../util/maps.ts";
 import type { Node, Nodes } from "./nodes.ts";
 
 type Actor = (instance: Instance) => Node | undefined;

@@ -1,6 +1,7 @@
 /** Memoizes the answers of properties, premises and constraints. They may read only strong places and budgets. */
+
+import { cached } from "../../../base/maps.ts";
 import type { Check, CheckInstance } from "../../../engine/properties/check.ts";
-import { cached } from "../../../util/maps.ts";
 import type { Subject } from "../subject.ts";
 import { equivariant, type SpecCall } from "../symmetry/equivariance.ts";
 import { type Renamings, sharedEvaluation } from "../symmetry/renamed.ts";

@@ -3,6 +3,7 @@
  * whole, so this repeats the evaluation on proxies of the Maps. The results are still taken from the engine's evaluation.
  */
 import { type Map as ImmutableMap, isRecord } from "immutable";
+import { cached } from "../../../base/maps.ts";
 import { evaluateAction } from "../../../engine/evaluation/evaluate-spec.ts";
 import type { Instance } from "../../../engine/evaluation/instances.ts";
 import { type ObservedParts, type ObservedSource, Recorder } from "../../../engine/evaluation/observe.ts";
@@ -10,7 +11,6 @@ import { changesOf, collectionProxy, type SplitCollection } from "../../../engin
 import type { PartReader } from "../../../engine/split/split.ts";
 import type { Operation } from "../../../spec/state/made.ts";
 import type { Id } from "../../../spec/values/ids.ts";
-import { cached } from "../../../util/maps.ts";
 import type { Layout, Place, StoredField } from "./layout.ts";
 import { placesOfReads } from "./reads.ts";
 

@@ -3,10 +3,10 @@
  * position of a row: a field, or one key of a keyed field. Two rows of a node are equal only if its data is equal.
  */
 import { Map as ImmutableMap } from "immutable";
+import { cached } from "../../../base/maps.ts";
 import type { Engine } from "../../../engine/engine.ts";
 import { isPlainMap } from "../../../engine/split/split.ts";
 import type { Id } from "../../../spec/values/ids.ts";
-import { cached } from "../../../util/maps.ts";
 import { Unfit } from "../obstacles.ts";
 import { type Field, type Precision, Refinement } from "./fields.ts";
 import type { Node, Nodes } from "./nodes.ts";

@@ -1,5 +1,5 @@
 /** Builds outcomes from the reads and writes of an evaluation, and interns their labels and patches. */
-import { Rows } from "../../tables.ts";
+import { Rows } from "../../sets/tables.ts";
 import { type Assignments, type Label, type Message, NO_BUDGET, type Outcome, UNREAD } from "./calls.ts";
 import { BUDGETS, type Place } from "./layout.ts";
 

@@ -1,5 +1,5 @@
 /** Interns rows. A *core* is a row whose weak places are 0: the values of a node's strong places. */
-import { Rows } from "../../tables.ts";
+import { Rows } from "../../sets/tables.ts";
 import type { Assignments } from "./calls.ts";
 import type { Layout } from "./layout.ts";
 

@@ -1,8 +1,9 @@
 /** The calls of all nodes and their messages. It gets the effects of a call from effects.ts, and makes outcomes of them. */
+
+import { addTo } from "../../../base/maps.ts";
 import type { Instance } from "../../../engine/evaluation/instances.ts";
 import type { RenamedInstances } from "../../../engine/symmetry/renamings.ts";
-import { addTo } from "../../../util/maps.ts";
-import { ABSENT, PairMap } from "../../tables.ts";
+import { ABSENT, PairMap } from "../../sets/tables.ts";
 import type { Subject } from "../subject.ts";
 import { ActionCall, renamedEffect } from "../symmetry/action-call.ts";
 import { equivariant } from "../symmetry/equivariance.ts";

@@ -2,8 +2,9 @@
  * Lemmas 13 and 15: histories and cells are nodes too. A step that changes one of them sends it an *update*, which arrives
  * like any message. A real behaviour is the one in which each update arrives at once, and only once.
  */
+
+import { cached } from "../../../base/maps.ts";
 import type { Renaming } from "../../../engine/symmetry/renamings.ts";
-import { cached } from "../../../util/maps.ts";
 import { Unfit } from "../obstacles.ts";
 import type { Subject } from "../subject.ts";
 import { equivariant, type SpecCall } from "../symmetry/equivariance.ts";

@@ -4,11 +4,12 @@
  *
  * That needs equivariance (equivariance.ts): the renamed step must be a spend of the renamed class, which names its node.
  */
+
+import { cached } from "../../../base/maps.ts";
 import type { Engine } from "../../../engine/engine.ts";
 import { equalWords } from "../../../engine/parts/words.ts";
 import { Renaming } from "../../../engine/symmetry/renamings.ts";
 import { type Id, indexOfId, membersOf } from "../../../spec/values/ids.ts";
-import { cached } from "../../../util/maps.ts";
 import { dataOf, type Spend, type SpendData } from "../graph/spends.ts";
 import type { Subject } from "../subject.ts";
 

@@ -2,11 +2,12 @@
  * Renames places and their values, and so lets one evaluation serve all its renamings. For example, `Timeout(n3)` is evaluated
  * as `Timeout(n1)`, with the two nodes exchanged in its input and in its result. That needs equivariance (equivariance.ts).
  */
+
+import { cached } from "../../../base/maps.ts";
 import type { Engine } from "../../../engine/engine.ts";
 import type { ScalarsetMembers } from "../../../engine/symmetry/permutation.ts";
 import { Renaming } from "../../../engine/symmetry/renamings.ts";
 import { type Id, indexOfId, membersOf } from "../../../spec/values/ids.ts";
-import { cached } from "../../../util/maps.ts";
 import { BUDGETS, type Layout, NO_ENTRY, type Place } from "../local/layout.ts";
 import { type Evaluation, type Memoized, resultOf, type ValueAt } from "../local/tree.ts";
 

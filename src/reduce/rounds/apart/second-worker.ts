@@ -1,9 +1,9 @@
 /** The second worker of a search for any number of rounds, and the first worker's link to it. */
 import { BroadcastChannel, type MessagePort, receiveMessageOnPort, threadId } from "node:worker_threads";
+import { specScope } from "../../../base/spec-scope.ts";
 import { REDUCE } from "../../../search/methods/reduce-control.ts";
 import type { SearchOptions } from "../../../search/options.ts";
 import type { Model } from "../../../spec/model/model.ts";
-import { specScope } from "../../../util/spec-scope.ts";
 import { type SentCase, Tester } from "./tester.ts";
 
 /** With more cases waiting, the first worker tests the next one itself. So it never waits long at the end. */

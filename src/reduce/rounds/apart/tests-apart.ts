@@ -3,9 +3,10 @@
  * and a Tester confirms that, in this worker or in a second one. If one does not, the search starts again and runs all
  * tests itself. So the number of workers affects no result.
  */
+
+import { ObjectionError } from "../../../engine/objections/objection-error.ts";
 import { stopTraits } from "../../../engine/stop.ts";
 import { CONTROL } from "../../../engine/store/memory.ts";
-import { ObjectionError } from "../../../plan/objection-error.ts";
 import type { WorkerContext } from "../../../search/context.ts";
 import type { Assumed, TestTaker } from "../renumbering/action-tests.ts";
 import type { Case } from "../renumbering/patterns.ts";

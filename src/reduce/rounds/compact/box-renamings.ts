@@ -1,11 +1,12 @@
 /** Renames the nodes in local states and boxes. All nodes must be interchangeable. */
+
+import { assert } from "../../../base/assert.ts";
+import { cached } from "../../../base/maps.ts";
 import { Renaming } from "../../../engine/symmetry/renamings.ts";
-import { assert } from "../../../util/assert.ts";
-import { cached } from "../../../util/maps.ts";
-import type { BoxSpace } from "../../box-space.ts";
-import { FIRST_NODE } from "../../components.ts";
-import type { Box, Mapping } from "../../local-sets.ts";
-import { ABSENT, PairMap } from "../../tables.ts";
+import type { BoxSpace } from "../../sets/box-space.ts";
+import { FIRST_NODE } from "../../sets/components.ts";
+import type { Box, Mapping } from "../../sets/local-sets.ts";
+import { ABSENT, PairMap } from "../../sets/tables.ts";
 
 export function hasInterchangeableNodes({ engine, sets }: BoxSpace): boolean {
   return engine.parts.names.sets.some(({ name }) => sets.components.nodes.every(({ set }) => set === name));

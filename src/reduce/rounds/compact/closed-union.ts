@@ -6,13 +6,14 @@
  * The union has only *anonymous* boxes: no local state tells two other nodes apart, and the centre tells no nodes apart.
  * Up to symmetry, a state is then a centre and a multiset of local states, each written as one of the first node.
  */
+
+import { assert } from "../../../base/assert.ts";
+import { cached } from "../../../base/maps.ts";
 import type { Renaming } from "../../../engine/symmetry/renamings.ts";
-import { assert } from "../../../util/assert.ts";
-import { cached } from "../../../util/maps.ts";
-import type { BoxSpace } from "../../box-space.ts";
-import { CENTRE, FIRST_NODE } from "../../components.ts";
-import { type Box, type LocalSets, NONE } from "../../local-sets.ts";
-import { ABSENT, PairMap } from "../../tables.ts";
+import type { BoxSpace } from "../../sets/box-space.ts";
+import { CENTRE, FIRST_NODE } from "../../sets/components.ts";
+import { type Box, type LocalSets, NONE } from "../../sets/local-sets.ts";
+import { ABSENT, PairMap } from "../../sets/tables.ts";
 import type { Closing } from "../renumbering/closing.ts";
 import { BoxRenamings } from "./box-renamings.ts";
 import { Diagrams } from "./diagrams.ts";

@@ -3,12 +3,13 @@
  * at most one node, and the initial round none, then these nodes have different rounds. The search assumes that until a
  * box refutes it.
  */
+
+import { cached } from "../../../base/maps.ts";
 import type { Check } from "../../../engine/properties/check.ts";
-import { cached } from "../../../util/maps.ts";
-import type { Cell } from "../../components.ts";
-import { hasField } from "../../field-mask.ts";
-import type { Box } from "../../local-sets.ts";
-import { AssumptionChanged } from "../../locality.ts";
+import type { Cell } from "../../sets/components.ts";
+import { hasField } from "../../sets/field-mask.ts";
+import type { Box } from "../../sets/local-sets.ts";
+import { AssumptionChanged } from "../../sets/locality.ts";
 import type { Frame } from "../renumbering/frame.ts";
 import { LAGGING, OPEN } from "../renumbering/numbers.ts";
 

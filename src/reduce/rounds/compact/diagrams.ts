@@ -3,9 +3,9 @@
  * the diagram of the other positions, ordered by value. Equal sets have the same row, and NONE is the empty set.
  */
 
-import { assert } from "../../../util/assert.ts";
-import { NONE } from "../../local-sets.ts";
-import { ABSENT, IdMap, PairMap, Rows } from "../../tables.ts";
+import { assert } from "../../../base/assert.ts";
+import { NONE } from "../../sets/local-sets.ts";
+import { ABSENT, IdMap, PairMap, Rows } from "../../sets/tables.ts";
 
 export class Diagrams {
   /** A *choice* has the values that one position may take, in ascending order. */

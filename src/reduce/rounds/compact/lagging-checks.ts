@@ -6,14 +6,15 @@
  * lagging nodes and histories. It has then failed before the last step too, unless that step has recorded an event, and
  * `answerAfterEvent` tests these steps. So the first violation of a behaviour is never disregarded.
  */
+
+import { cached } from "../../../base/maps.ts";
+import type { ObjectionError } from "../../../engine/objections/objection-error.ts";
 import type { Check, CheckInstance } from "../../../engine/properties/check.ts";
 import type { AskedCheck, CheckAnswer, Path } from "../../../engine/properties/checks.ts";
-import type { ObjectionError } from "../../../plan/objection-error.ts";
-import { cached } from "../../../util/maps.ts";
-import { isAll, maskOf, overlaps } from "../../field-mask.ts";
-import type { View } from "../../local-sets.ts";
-import { AssumptionChanged } from "../../locality.ts";
 import { breaksRounds } from "../../reduce-off.ts";
+import { isAll, maskOf, overlaps } from "../../sets/field-mask.ts";
+import type { View } from "../../sets/local-sets.ts";
+import { AssumptionChanged } from "../../sets/locality.ts";
 import type { Relaxation } from "../relaxed/relaxation.ts";
 import type { Frame } from "../renumbering/frame.ts";
 import { ascending, LAGGING, LAGGING_REMEDY } from "../renumbering/numbers.ts";

@@ -1,6 +1,6 @@
 /** Lists the rounds that lagging nodes may have, up to their order among each other and among the stored rounds. */
 
-import { assert } from "../../../util/assert.ts";
+import { assert } from "../../../base/assert.ts";
 import { CLOSED_BASE, LAGGING } from "../renumbering/numbers.ts";
 
 export interface LaggingNode {

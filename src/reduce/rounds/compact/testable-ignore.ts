@@ -3,7 +3,7 @@
 import type { SearchOptions } from "../../../search/options.ts";
 import { FalseIgnoreError } from "../../../spec/errors.ts";
 import type { Model } from "../../../spec/model/model.ts";
-import { expectNoIgnore } from "../../checks/kept-messages.ts";
+import { expectNoIgnore } from "../../sets/checks/kept-messages.ts";
 
 /** Throws an objection unless this search can test the `m.ignore` of the model. */
 export function expectTestableIgnore(model: Model, { audit }: SearchOptions): void {

@@ -1,6 +1,7 @@
 /** Reads the rounds of real states. They only steer a search, so a wrong declaration cannot change a verdict. */
+
+import { cached } from "../../../base/maps.ts";
 import type { Engine } from "../../../engine/engine.ts";
-import { cached } from "../../../util/maps.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
 import type { ModelSystem } from "../../../walks/model-system.ts";
 

@@ -2,11 +2,12 @@
  * The open states of a search towards one waypoint. A state is *novel* if a value that its step has made, together with some
  * record, is new among the states at the same distance. Few states are novel, and they suffice to collect a quorum.
  */
+
+import { cached } from "../../../base/maps.ts";
 import type { Engine } from "../../../engine/engine.ts";
-import { cached } from "../../../util/maps.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
 import type { Step } from "../../../walks/system.ts";
-import { ABSENT, hashOfPair, PairMap, Rows } from "../../tables.ts";
+import { ABSENT, hashOfPair, PairMap, Rows } from "../../sets/tables.ts";
 import { leavesOf, missingOf, type Waypoint } from "./waypoint.ts";
 
 /** A needed leaf counts as this many hints. */

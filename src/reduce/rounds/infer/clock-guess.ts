@@ -1,9 +1,10 @@
 /** Guesses the logical clock of a model: a number that the nodes keep, that grows forever, and that their messages carry. */
+
+import { cached, groups } from "../../../base/maps.ts";
+import type { Successor } from "../../../engine/step/stepper.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import type { Operation } from "../../../spec/state/made.ts";
 import type { StateVariable } from "../../../spec/state/state-variable.ts";
-import type { Successor } from "../../../step/stepper.ts";
-import { cached, groups } from "../../../util/maps.ts";
 import { fieldOf, fieldsOf } from "../fields.ts";
 import { SampleWalk, sendsOf } from "./sample-walk.ts";
 

@@ -1,12 +1,12 @@
 /** A declaration of `m.rounds` that dscheck has guessed. The search completes it (round-fields.ts), and tests it like a written one. */
 
 import { isRecord } from "immutable";
+import { cached, groups } from "../../../base/maps.ts";
 import { EvaluationError, messageOf, SpecError } from "../../../spec/errors.ts";
 import { partOf } from "../../../spec/faults/restart.ts";
 import type { RoundsDefinition } from "../../../spec/model/definitions.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import type { StateVariable } from "../../../spec/state/state-variable.ts";
-import { cached, groups } from "../../../util/maps.ts";
 import { breaksRounds } from "../../reduce-off.ts";
 import { fieldOf, fieldsOf, isControl } from "../fields.ts";
 import { type ClockGuess, carriersOf, guessClock } from "./clock-guess.ts";

@@ -1,11 +1,12 @@
 /** Lists the obstacles to any number of rounds that a few walks show, so that one refusal names them all. */
+
+import { firstByKey, groups } from "../../../base/maps.ts";
 import { ask } from "../../../engine/evaluation/evaluate-spec.ts";
 import { productOf } from "../../../engine/evaluation/instances.ts";
 import { partsOf, Recorder } from "../../../engine/evaluation/observe.ts";
+import { readerOf, type Stepper, type Successor } from "../../../engine/step/stepper.ts";
 import type { PropertyDefinition } from "../../../spec/model/definitions.ts";
 import type { Model } from "../../../spec/model/model.ts";
-import { readerOf, type Stepper, type Successor } from "../../../step/stepper.ts";
-import { firstByKey, groups } from "../../../util/maps.ts";
 import { findGrowingValue } from "../../advice/growing-value.ts";
 import { atPlace } from "../../advice/place.ts";
 import { guessClock } from "./clock-guess.ts";

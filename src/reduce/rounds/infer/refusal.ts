@@ -1,8 +1,8 @@
 /** Words the last refusal of a check for any number of rounds. */
 
 import { dismissSpecError } from "../../../engine/evaluation/evaluate-spec.ts";
-import type { AboutSets } from "../../../plan/objection.ts";
-import { ObjectionError } from "../../../plan/objection-error.ts";
+import type { AboutSets } from "../../../engine/objections/objection.ts";
+import { ObjectionError } from "../../../engine/objections/objection-error.ts";
 import { isTemporal } from "../../../spec/model/definitions.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import type { PropertySelection } from "../../../spec/selection.ts";

@@ -5,7 +5,7 @@
 import { isCollection, isMap } from "immutable";
 import { writesOf } from "../../../engine/transitions/action-evaluations.ts";
 import type { StateVariable } from "../../../spec/state/state-variable.ts";
-import { AssumptionChanged } from "../../locality.ts";
+import { AssumptionChanged } from "../../sets/locality.ts";
 import { fieldsOf } from "../fields.ts";
 import { type Frame, supposed } from "../renumbering/frame.ts";
 import { LAGGING, OPEN } from "../renumbering/numbers.ts";

@@ -2,14 +2,15 @@
  * Seeded random steps of a model, for guesses and advice. No verdict rests on them. The walk keeps the messages in a list of
  * its own, so a step stays cheap however many are in flight. It ignores the order of a FIFO network.
  */
+
+import { cached } from "../../../base/maps.ts";
 import { attempted } from "../../../engine/evaluation/attempted.ts";
 import type { Instance } from "../../../engine/evaluation/instances.ts";
+import { type Parts, Stepper, type Successor } from "../../../engine/step/stepper.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import { holdingObservations } from "../../../spec/notes.ts";
 import type { Operation } from "../../../spec/state/made.ts";
 import { SENDING } from "../../../spec/state/state-variable.ts";
-import { type Parts, Stepper, type Successor } from "../../../step/stepper.ts";
-import { cached } from "../../../util/maps.ts";
 import { Random } from "../../../walks/random.ts";
 import { fieldOf } from "../fields.ts";
 import { WorkLimit } from "./work-limit.ts";

@@ -2,10 +2,10 @@
 import { isCollection } from "immutable";
 import { evaluateAction } from "../../../engine/evaluation/evaluate-spec.ts";
 import { partsOf, Recorder } from "../../../engine/evaluation/observe.ts";
+import { readerOf, type Stepper, type Successor } from "../../../engine/step/stepper.ts";
 import type { RoundsDefinition } from "../../../spec/model/definitions.ts";
 import { SENDING, type StateVariable } from "../../../spec/state/state-variable.ts";
 import { show } from "../../../spec/values/show.ts";
-import { readerOf, type Stepper, type Successor } from "../../../step/stepper.ts";
 import { fieldOf, fieldsOf, withFields } from "../fields.ts";
 import { actorOf } from "./clock-guess.ts";
 import type { Obstacle } from "./remedies.ts";

@@ -3,7 +3,7 @@
  * it writes are large, and a log or a network may grow with each step. It counts values and not time, so every run agrees.
  */
 import { isCollection, isKeyed } from "immutable";
-import type { Parts, Successor } from "../../../step/stepper.ts";
+import type { Parts, Successor } from "../../../engine/step/stepper.ts";
 import { fieldsOf } from "../fields.ts";
 
 /** A string counts as one more value for so many characters. */

@@ -3,6 +3,7 @@
  * engine sees no read. An outcome that spends also claims its amount (spec/state/budgets.ts).
  */
 
+import { cached } from "../../../base/maps.ts";
 import type { ActionDefinition } from "../../../spec/model/definitions.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import { Scoped } from "../../../spec/scoped.ts";
@@ -10,7 +11,6 @@ import { CLAIMS_MAX, spentOf, supposedAmounts } from "../../../spec/state/budget
 import { outcomeOf } from "../../../spec/state/outcomes.ts";
 import { type Outcome, State } from "../../../spec/state/state.ts";
 import type { StateVariable } from "../../../spec/state/state-variable.ts";
-import { cached } from "../../../util/maps.ts";
 
 type Amounts = Map<StateVariable, number>;
 

@@ -1,5 +1,5 @@
 /** Shows each evaluation of an action to the parts of a relaxed search that learn from it. */
-import { type FieldMask, unionOf } from "../../field-mask.ts";
+import { type FieldMask, unionOf } from "../../sets/field-mask.ts";
 import { RoundFields } from "../infer/round-fields.ts";
 import type { Frame } from "../renumbering/frame.ts";
 import { LAGGING } from "../renumbering/numbers.ts";

@@ -6,9 +6,9 @@
  * This one shows that a follower never reads the `nextIndex` that it has left over as a leader.
  */
 
+import { cached } from "../../../base/maps.ts";
 import { initialPart } from "../../../engine/evaluation/evaluate-spec.ts";
 import type { ActionDefinition, RoundsDefinition } from "../../../spec/model/definitions.ts";
-import { cached } from "../../../util/maps.ts";
 import {
   ALL_FIELDS,
   type FieldMask,
@@ -18,8 +18,8 @@ import {
   NO_FIELDS,
   unionOf,
   without,
-} from "../../field-mask.ts";
-import { AssumptionChanged } from "../../locality.ts";
+} from "../../sets/field-mask.ts";
+import { AssumptionChanged } from "../../sets/locality.ts";
 import { fieldsOf, isControl, withFields } from "../fields.ts";
 import type { Frame } from "../renumbering/frame.ts";
 import { LAGGING } from "../renumbering/numbers.ts";

@@ -1,7 +1,7 @@
 /** Interrupts a large relaxed search once, so that walks can look for a mistake that has made the model so large. */
-import { ObjectionError } from "../../../plan/objection-error.ts";
-import type { Plan } from "../../../plan/plan.ts";
+import { ObjectionError } from "../../../engine/objections/objection-error.ts";
 import type { SearchOptions } from "../../../search/options.ts";
+import type { Plan } from "../../../search/plan/plan.ts";
 
 /** The search then starts again. So these limits lie above the sizes of examples/paper/raft.ts that the manual names. */
 export const LONG_SEARCH = { boxes: 4000, localStates: 10_000, deliveries: 3_000_000, closureSize: 2000 };

@@ -4,8 +4,8 @@
  */
 import { isCollection } from "immutable";
 import type { Renaming } from "../../../engine/symmetry/renamings.ts";
-import { type FieldMask, inBoth, maskOf, NO_FIELDS, without } from "../../field-mask.ts";
-import { AssumptionChanged } from "../../locality.ts";
+import { type FieldMask, inBoth, maskOf, NO_FIELDS, without } from "../../sets/field-mask.ts";
+import { AssumptionChanged } from "../../sets/locality.ts";
 import { off } from "../acts.ts";
 import { fieldsOf, withFields } from "../fields.ts";
 import type { Frame } from "../renumbering/frame.ts";

@@ -1,6 +1,6 @@
 /** Notices that copies of a message pile up on a `bag`, as with free heartbeats. Only lasting messages make such a search end. */
 
-import { ObjectionError } from "../../../plan/objection-error.ts";
+import { ObjectionError } from "../../../engine/objections/objection-error.ts";
 import type { Rounds } from "../rounds.ts";
 
 /** Retries and equal replies put a few copies on a link of a finite model. */

@@ -4,8 +4,8 @@
  */
 import type { Check } from "../../../engine/properties/check.ts";
 import type { AddedBehaviour } from "../../../search/methods/relaxed.ts";
-import type { FieldMask } from "../../field-mask.ts";
-import { AssumptionChanged } from "../../locality.ts";
+import type { FieldMask } from "../../sets/field-mask.ts";
+import { AssumptionChanged } from "../../sets/locality.ts";
 import type { Waypoint } from "../confirm/waypoint.ts";
 import type { InferredRounds } from "../infer/inferred-rounds.ts";
 

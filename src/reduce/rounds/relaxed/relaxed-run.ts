@@ -1,6 +1,7 @@
 /** The parts of a reduced search's program that only a relaxed search needs: its set-up, its goals, and its end. */
+
+import { ObjectionError } from "../../../engine/objections/objection-error.ts";
 import type { Check } from "../../../engine/properties/check.ts";
-import { ObjectionError } from "../../../plan/objection-error.ts";
 import { BFS } from "../../../search/bfs/control.ts";
 import type { WorkerContext } from "../../../search/context.ts";
 import { hasWrittenRenumbering } from "../../../search/methods/method-on-model.ts";
@@ -9,10 +10,10 @@ import type { SearchOptions } from "../../../search/options.ts";
 import type { RoundsDefinition } from "../../../spec/model/definitions.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
-import type { BoxSearch } from "../../box-search.ts";
-import { expectNoIgnore } from "../../checks/kept-messages.ts";
 import { breaksRounds } from "../../reduce-off.ts";
-import { systemFor } from "../../traces.ts";
+import type { BoxSearch } from "../../sets/box-search.ts";
+import { expectNoIgnore } from "../../sets/checks/kept-messages.ts";
+import { systemFor } from "../../sets/traces.ts";
 import { RealSearch } from "../confirm/real-search.ts";
 import { type InferredRounds, inferRounds } from "../infer/inferred-rounds.ts";
 import { wholeRefusal } from "../infer/refusal.ts";

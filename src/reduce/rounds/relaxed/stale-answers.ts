@@ -1,6 +1,6 @@
 /** Collects the answers that the tests of stale messages give (untaken-steps.ts). The search has them in flight in every round. */
 
-import type { FieldMask } from "../../field-mask.ts";
+import type { FieldMask } from "../../sets/field-mask.ts";
 import { off } from "../acts.ts";
 import type { Frame } from "../renumbering/frame.ts";
 import { ascending, ONLY_ORDER, OPEN } from "../renumbering/numbers.ts";

@@ -1,7 +1,7 @@
 /** Runs the tests of stale messages during a relaxed search, because a new answer starts the search again. */
 
 import { dismissSpecError } from "../../../engine/evaluation/evaluate-spec.ts";
-import { objectionIn } from "../../../plan/objection-error.ts";
+import { objectionIn } from "../../../engine/objections/objection-error.ts";
 import { OF_ROUNDS } from "../../reduce-off.ts";
 import type { Rounds } from "../rounds.ts";
 

@@ -8,12 +8,12 @@
  * A relaxed search needs only the first two conditions. It learns from the evaluations instead (relaxed/learner.ts).
  */
 
+import { assert } from "../../../base/assert.ts";
+import { cached } from "../../../base/maps.ts";
 import type { Instance } from "../../../engine/evaluation/instances.ts";
 import { isOfMessage } from "../../../engine/parts/operations.ts";
 import { writesOf } from "../../../engine/transitions/action-evaluations.ts";
 import type { StateVariable } from "../../../spec/state/state-variable.ts";
-import { assert } from "../../../util/assert.ts";
-import { cached } from "../../../util/maps.ts";
 import {
   ALL_FIELDS,
   type FieldMask,
@@ -23,8 +23,8 @@ import {
   overlaps,
   unionOf,
   without,
-} from "../../field-mask.ts";
-import type { View } from "../../local-sets.ts";
+} from "../../sets/field-mask.ts";
+import type { View } from "../../sets/local-sets.ts";
 import { isOfAction, off } from "../acts.ts";
 import { REMEDIES } from "../infer/remedies.ts";
 import type { Learner } from "../relaxed/learner.ts";

@@ -2,13 +2,14 @@
  * Closes the round of a box: the network is emptied, the nodes forget and lag, and the rounds that are still stored get
  * new numbers. Boxes that close after different numbers of rounds can then dominate each other.
  */
+
+import { assert } from "../../../base/assert.ts";
+import { cached, groups } from "../../../base/maps.ts";
 import { EMPTY_LINK } from "../../../engine/parts/part-values.ts";
-import { assert } from "../../../util/assert.ts";
-import { cached, groups } from "../../../util/maps.ts";
-import { CENTRE, type Cell } from "../../components.ts";
-import { ALL_FIELDS, type FieldMask, without } from "../../field-mask.ts";
-import { type Box, type LocalSets, type Mapping, NONE } from "../../local-sets.ts";
-import { Rows } from "../../tables.ts";
+import { CENTRE, type Cell } from "../../sets/components.ts";
+import { ALL_FIELDS, type FieldMask, without } from "../../sets/field-mask.ts";
+import { type Box, type LocalSets, type Mapping, NONE } from "../../sets/local-sets.ts";
+import { Rows } from "../../sets/tables.ts";
 import type { Frame } from "./frame.ts";
 import { ascending, closedNumbering, LAGGING, type Numbering, OPEN } from "./numbers.ts";
 

@@ -1,14 +1,21 @@
 /** The data that the closing of rounds and all its tests share. */
 
+import { cached } from "../../../base/maps.ts";
 import { attempted } from "../../../engine/evaluation/attempted.ts";
-import type { ObjectionError } from "../../../plan/objection-error.ts";
+import type { ObjectionError } from "../../../engine/objections/objection-error.ts";
 import type { RenumberDefinition } from "../../../spec/model/definitions.ts";
 import { holdingObservations } from "../../../spec/notes.ts";
 import type { StateVariable } from "../../../spec/state/state-variable.ts";
-import { cached } from "../../../util/maps.ts";
-import type { BoxSpace } from "../../box-space.ts";
-import { ALL_FIELDS, FIELDS_MAX, type FieldMask, hasField, maskOf, NO_FIELDS } from "../../field-mask.ts";
 import { breaksRounds } from "../../reduce-off.ts";
+import type { BoxSpace } from "../../sets/box-space.ts";
+import {
+  ALL_FIELDS,
+  FIELDS_MAX,
+  type FieldMask,
+  hasField,
+  maskOf,
+  NO_FIELDS,
+} from "../../sets/field-mask.ts";
 import type { Clock } from "../clock.ts";
 import { entriesOf, merged } from "./by-round.ts";
 import { INITIAL_MAX, LAGGING, type Numbering } from "./numbers.ts";

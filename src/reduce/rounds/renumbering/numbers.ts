@@ -3,8 +3,8 @@
  * constants, and are never renumbered.
  */
 
-import { ObjectionError } from "../../../plan/objection-error.ts";
-import { assert } from "../../../util/assert.ts";
+import { assert } from "../../../base/assert.ts";
+import { ObjectionError } from "../../../engine/objections/objection-error.ts";
 
 /** The open round. */
 export const OPEN = 1000;

@@ -3,12 +3,12 @@
  * names the innermost field around it. A history's name counts as the field of its value and of its events.
  */
 import { isCollection, isMap, isRecord } from "immutable";
+import { cached } from "../../../base/maps.ts";
 import type { PartStore } from "../../../engine/parts/part-store.ts";
 import type { RenumberDefinition } from "../../../spec/model/definitions.ts";
 import type { StateVariable } from "../../../spec/state/state-variable.ts";
 import { isValueObject, value } from "../../../spec/values/value.ts";
-import { cached } from "../../../util/maps.ts";
-import { type FieldMask, hasField } from "../../field-mask.ts";
+import { type FieldMask, hasField } from "../../sets/field-mask.ts";
 import type { Clock } from "../clock.ts";
 import { entriesOf } from "./by-round.ts";
 import { ascending, type Numbering } from "./numbers.ts";

@@ -7,8 +7,8 @@ import type { Instance } from "../../../engine/evaluation/instances.ts";
 import type { Read } from "../../../engine/evaluation/observe.ts";
 import { memoizesCalls } from "../../../engine/evaluation/recorded-calls.ts";
 import type { Permutation } from "../../../engine/symmetry/permutation.ts";
-import { CENTRE } from "../../components.ts";
-import { type FieldMask, hasField } from "../../field-mask.ts";
+import { CENTRE } from "../../sets/components.ts";
+import { type FieldMask, hasField } from "../../sets/field-mask.ts";
 import { hasInterchangeableNodes } from "../compact/box-renamings.ts";
 import type { Frame } from "./frame.ts";
 

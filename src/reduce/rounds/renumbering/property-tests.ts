@@ -3,15 +3,15 @@
  * must give the same answer, and read nothing more. That also holds for each round that a lagging node may have.
  */
 
+import { cached } from "../../../base/maps.ts";
 import { readsOrder } from "../../../engine/evaluation/call-frame.ts";
 import { ask } from "../../../engine/evaluation/evaluate-spec.ts";
 import { type ObservedParts, type Read, Recorder } from "../../../engine/evaluation/observe.ts";
+import type { ObjectionError } from "../../../engine/objections/objection-error.ts";
 import type { CheckInstance } from "../../../engine/properties/check.ts";
 import type { AskedCheck } from "../../../engine/properties/checks.ts";
-import type { ObjectionError } from "../../../plan/objection-error.ts";
-import { cached } from "../../../util/maps.ts";
-import { maskOf } from "../../field-mask.ts";
 import { breaksRounds } from "../../reduce-off.ts";
+import { maskOf } from "../../sets/field-mask.ts";
 import { entriesOf, StandIns } from "./by-round.ts";
 import { type Frame, supposed } from "./frame.ts";
 import { ascending, LAGGING, LAGGING_REMEDY, type Numbering, ONLY_ORDER, OPEN } from "./numbers.ts";

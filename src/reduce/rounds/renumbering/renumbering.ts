@@ -7,11 +7,11 @@
  * docs/internals/any-rounds.md has the argument.
  */
 import { writesOf } from "../../../engine/transitions/action-evaluations.ts";
-import type { Call } from "../../calls.ts";
-import type { EvaluatedRow } from "../../evaluated-row.ts";
-import type { FieldMask } from "../../field-mask.ts";
-import type { View } from "../../local-sets.ts";
 import { breaksRounds } from "../../reduce-off.ts";
+import type { Call } from "../../sets/calls.ts";
+import type { EvaluatedRow } from "../../sets/evaluated-row.ts";
+import type { FieldMask } from "../../sets/field-mask.ts";
+import type { View } from "../../sets/local-sets.ts";
 import type { LagFacts } from "../compact/deposed.ts";
 import { LaggingChecks } from "../compact/lagging-checks.ts";
 import { Learner } from "../relaxed/learner.ts";

@@ -2,9 +2,10 @@
  * The numbers with which the tests repeat an evaluation: all choices of small numbers, and some with wide gaps. The wide
  * gaps find a threshold on the distance of two rounds, such as `term - me.term > 100`.
  */
+
+import { assert } from "../../../base/assert.ts";
+import { cached, firstByKey } from "../../../base/maps.ts";
 import { TESTED_ROUNDS } from "../../../spec/rounds.ts";
-import { assert } from "../../../util/assert.ts";
-import { cached, firstByKey } from "../../../util/maps.ts";
 import { ascending, LAGGING, type Numbering, OPEN } from "./numbers.ts";
 
 /** This gap is also tried beside adjacent rounds. */

@@ -1,10 +1,10 @@
 /** The lists of renamings that the audit tries. Each list starts with the identity. One worker uses an instance. */
 
+import { cached } from "../../../base/maps.ts";
 import { avalanche } from "../../../engine/parts/words.ts";
 import type { ScalarsetMembers } from "../../../engine/symmetry/permutation.ts";
 import { allRenamingsOf, Renaming, swapsOf } from "../../../engine/symmetry/renamings.ts";
 import type { Model } from "../../../spec/model/model.ts";
-import { cached } from "../../../util/maps.ts";
 import { arrangementCount, arrangements } from "./alike-ids.ts";
 
 /**

@@ -3,8 +3,8 @@ import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test, vi } from "vitest";
+import { isAddressSpaceLimited } from "../../../../src/base/os/address-space.ts";
 import { threadsWithin } from "../../../../src/check/shortcuts/searches/test-memory.ts";
-import { isAddressSpaceLimited } from "../../../../src/system/address-space.ts";
 import { BINARY, Scratch, specText } from "../../../cli/binary.ts";
 import { checked } from "../../../support/check.ts";
 

@@ -1,7 +1,7 @@
 /** `dscheck diff --reductions`, and the other advice on reductions, through the real command. */
 import { afterAll, expect, test } from "vitest";
+import type { ReductionsReport } from "../../../../src/changes/diff/reductions/reductions-report.ts";
 import { withAdvice } from "../../../../src/check/advice/advising.ts";
-import type { ReductionsReport } from "../../../../src/diff/reductions/reductions-report.ts";
 import { progressLine } from "../../../../src/report/progress/progress.ts";
 import { dscheck, Scratch, specText } from "../../binary.ts";
 

@@ -3,9 +3,9 @@
  * the spec is small; it reports no bounds, premises or assertions.
  */
 import { deepStrictEqual, ok } from "node:assert/strict";
+import type { Violation } from "../../../../src/engine/step/trace.ts";
 import { STOP } from "../../../../src/engine/stop.ts";
 import type { Model } from "../../../../src/spec/model/model.ts";
-import type { Violation } from "../../../../src/step/trace.ts";
 import { type Explored, explore, type TestOptions } from "../../../support/engine.ts";
 import { Reference } from "../../../support/reference.ts";
 import { modelOfText } from "../../../support/written/load.ts";

@@ -1,8 +1,8 @@
 /** The compact search for any number of rounds. Each faulty spec would hold if one guard of a method were missing. */
 
 import { describe, expect, test } from "vitest";
-import { NO_BOX } from "../../../../src/reduce/box-store.ts";
 import { BoxQueue } from "../../../../src/reduce/rounds/box-queue.ts";
+import { NO_BOX } from "../../../../src/reduce/sets/box-store.ts";
 import type { Model } from "../../../../src/spec/model/model.ts";
 import { modelOf } from "../../../support/engine.ts";
 import { tracedIn } from "../../agreement.ts";

@@ -1,9 +1,9 @@
 /** The data structures of the compact search, against plain enumeration. */
 import { expect, test } from "vitest";
-import { NONE } from "../../../../src/reduce/local-sets.ts";
 import { Diagrams } from "../../../../src/reduce/rounds/compact/diagrams.ts";
 import { placementsOf } from "../../../../src/reduce/rounds/compact/placements.ts";
 import { ascending } from "../../../../src/reduce/rounds/renumbering/numbers.ts";
+import { NONE } from "../../../../src/reduce/sets/local-sets.ts";
 import { chooser } from "../../combinations/watch.ts";
 
 function tuplesOf([first, ...others]: readonly (readonly number[])[]): number[][] {

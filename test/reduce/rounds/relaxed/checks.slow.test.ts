@@ -1,7 +1,7 @@
 /** Whole checks of the paper's Raft for any number of terms. test/nightly/paper-raft.test.ts has the larger ones. */
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { EXIT } from "../../../../src/system/errors.ts";
+import { EXIT } from "../../../../src/base/errors.ts";
 import { dscheck, Scratch } from "../../../cli/binary.ts";
 import { checked } from "../../../support/check.ts";
 import { declaring, type Edit, editedText, paperRaft } from "./paper.ts";

@@ -1,10 +1,10 @@
 /** An exact search whose messages pile up gives way to the relaxed search, and returns if that has no verdict. */
 import { expect, test } from "vitest";
-import { nextPlan } from "../../../../src/plan/next-plan.ts";
-import { NOTHING_FOUND } from "../../../../src/plan/objection.ts";
-import { firstPlan, type Plan } from "../../../../src/plan/plan.ts";
+import { NOTHING_FOUND } from "../../../../src/engine/objections/objection.ts";
 import { expectNoPileUp } from "../../../../src/reduce/rounds/relaxed/pile-up.ts";
 import type { Rounds } from "../../../../src/reduce/rounds/rounds.ts";
+import { nextPlan } from "../../../../src/search/plan/next-plan.ts";
+import { firstPlan, type Plan } from "../../../../src/search/plan/plan.ts";
 
 function exactRounds(freeSender: string | null): Rounds {
   return { acts: { freeSender }, relaxation: null, renumbering: {} } as unknown as Rounds;

@@ -1,8 +1,8 @@
 /** A check for any number of rounds ends, and a refusal names the obstacle that the user must remove. */
 import { expect, test } from "vitest";
+import { EXIT } from "../../../../src/base/errors.ts";
 import { findGrowingValue } from "../../../../src/reduce/advice/growing-value.ts";
 import { SampleWalk } from "../../../../src/reduce/rounds/infer/sample-walk.ts";
-import { EXIT } from "../../../../src/system/errors.ts";
 import { dscheck } from "../../../cli/binary.ts";
 import { acting, checked, endless } from "../renumbering/endless.ts";
 

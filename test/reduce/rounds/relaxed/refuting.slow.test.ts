@@ -1,12 +1,12 @@
 /** Before a refusal, a check looks for a counterexample. test/nightly/paper-raft.test.ts has the mistakes in Raft. */
 import { expect, test } from "vitest";
-import type { Plan } from "../../../../src/plan/plan.ts";
 import {
   expectShortSearch,
   LONG_SEARCH,
   mayGiveWay,
 } from "../../../../src/reduce/rounds/relaxed/long-search.ts";
 import { refutingInWords, suspicionBlocks } from "../../../../src/report/text/unlimited-text.ts";
+import type { Plan } from "../../../../src/search/plan/plan.ts";
 import { result } from "../../../report/results.ts";
 import { tracedIn } from "../../agreement.ts";
 import type { Reduced, ReducedOptions } from "../../reduced.ts";

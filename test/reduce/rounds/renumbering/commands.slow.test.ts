@@ -1,7 +1,7 @@
 /** Any number of rounds, in the commands and on the packaged specs. */
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
-import { EXIT } from "../../../../src/system/errors.ts";
+import { EXIT } from "../../../../src/base/errors.ts";
 import { dscheck, Scratch, specText } from "../../../cli/binary.ts";
 
 const scratch = new Scratch();

@@ -1,8 +1,8 @@
 /** Compares the states and steps of a spec under faults with those of an independent model (world.ts). */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { MemoizedSteps } from "../../../../src/diff/memoized-steps.ts";
-import { Stepper } from "../../../../src/step/stepper.ts";
+import { MemoizedSteps } from "../../../../src/changes/diff/memoized-steps.ts";
+import { Stepper } from "../../../../src/engine/step/stepper.ts";
 import { explore, modelOf } from "../../../support/engine.ts";
 import { sweepOf } from "../../../support/full.ts";
 import { declareProtocol, type Protocol, visible } from "./protocol.ts";

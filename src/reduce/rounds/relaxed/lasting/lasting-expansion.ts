@@ -1,13 +1,14 @@
 /** Checks and expands a box if a delivery leaves its message in the network. Otherwise the search uses expansion.ts. */
+
+import { cached } from "../../../../base/maps.ts";
 import type { Check } from "../../../../engine/properties/check.ts";
 import { failureOfAction } from "../../../../search/finding-names.ts";
-import { cached } from "../../../../util/maps.ts";
-import type { BoxSpace } from "../../../box-space.ts";
-import { StateChecks } from "../../../checks/state-checks.ts";
-import { StepChecks } from "../../../checks/step-checks.ts";
-import { CENTRE, FIRST_NODE } from "../../../components.ts";
-import { canPay, type Expanding, type Steps } from "../../../expansion.ts";
-import type { Box } from "../../../local-sets.ts";
+import type { BoxSpace } from "../../../sets/box-space.ts";
+import { StateChecks } from "../../../sets/checks/state-checks.ts";
+import { StepChecks } from "../../../sets/checks/step-checks.ts";
+import { CENTRE, FIRST_NODE } from "../../../sets/components.ts";
+import { canPay, type Expanding, type Steps } from "../../../sets/expansion.ts";
+import type { Box } from "../../../sets/local-sets.ts";
 import { LAGGING } from "../../renumbering/numbers.ts";
 import type { Rounds } from "../../rounds.ts";
 import { type Move, Moves } from "./moves.ts";

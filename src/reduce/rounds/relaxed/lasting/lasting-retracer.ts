@@ -1,9 +1,9 @@
 /** Goes back through boxes whose messages last. The states have no messages, and serve only as waypoints. */
 import type { Check } from "../../../../engine/properties/check.ts";
-import type { BoxSpace } from "../../../box-space.ts";
-import { CENTRE, FIRST_NODE } from "../../../components.ts";
-import type { Box } from "../../../local-sets.ts";
-import { narrowed, type RetracedPath, type Retracer } from "../../../witnesses.ts";
+import type { BoxSpace } from "../../../sets/box-space.ts";
+import { CENTRE, FIRST_NODE } from "../../../sets/components.ts";
+import type { Box } from "../../../sets/local-sets.ts";
+import { narrowed, type RetracedPath, type Retracer } from "../../../sets/witnesses.ts";
 import type { Rounds } from "../../rounds.ts";
 import type { LastingExpansion } from "./lasting-expansion.ts";
 import type { Mail } from "./node-closures.ts";

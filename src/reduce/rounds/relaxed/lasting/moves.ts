@@ -1,12 +1,13 @@
 /** The steps of one record with lasting messages. They depend on no other node, so each is computed once. */
+
+import { cached } from "../../../../base/maps.ts";
 import { EMPTY_LINK } from "../../../../engine/parts/part-values.ts";
 import { writesOf } from "../../../../engine/transitions/action-evaluations.ts";
-import { cached } from "../../../../util/maps.ts";
-import type { BoxSpace } from "../../../box-space.ts";
-import { type Call, Calls, type Effect } from "../../../calls.ts";
-import { CENTRE, type Cell } from "../../../components.ts";
-import type { Box, Mapping } from "../../../local-sets.ts";
-import { ABSENT, PairMap } from "../../../tables.ts";
+import type { BoxSpace } from "../../../sets/box-space.ts";
+import { type Call, Calls, type Effect } from "../../../sets/calls.ts";
+import { CENTRE, type Cell } from "../../../sets/components.ts";
+import type { Box, Mapping } from "../../../sets/local-sets.ts";
+import { ABSENT, PairMap } from "../../../sets/tables.ts";
 import { ANY_ROUND } from "../../acts.ts";
 import { LAGGING, OPEN } from "../../renumbering/numbers.ts";
 import type { Rounds } from "../../rounds.ts";

@@ -3,12 +3,12 @@
  * box already has. The other moves are grouped into offers, each of which leads to another box.
  */
 
-import type { ObjectionError } from "../../../../plan/objection-error.ts";
-import { addTo, groups } from "../../../../util/maps.ts";
-import { CLOSURE_MAX } from "../../../closure.ts";
-import type { LocalSets } from "../../../local-sets.ts";
+import { addTo, groups } from "../../../../base/maps.ts";
+import type { ObjectionError } from "../../../../engine/objections/objection-error.ts";
 import { unfitSteps } from "../../../reduce-off.ts";
-import { Rows } from "../../../tables.ts";
+import { CLOSURE_MAX } from "../../../sets/closure.ts";
+import type { LocalSets } from "../../../sets/local-sets.ts";
+import { Rows } from "../../../sets/tables.ts";
 import type { Relaxation } from "../relaxation.ts";
 import type { Move, Moves } from "./moves.ts";
 import { NO_MAIL, type Post } from "./post.ts";

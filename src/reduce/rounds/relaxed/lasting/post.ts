@@ -2,14 +2,15 @@
  * The lasting messages of a box. In the store, each is a *token* in the set of its sender: a local state that has only this
  * message, and an initial record. So the store compares and renames messages like records. All other code gets them apart.
  */
+
+import { cached } from "../../../../base/maps.ts";
 import { locateMessage } from "../../../../spec/state/messages.ts";
 import type { StateVariable } from "../../../../spec/state/state-variable.ts";
 import type { Addressed } from "../../../../spec/state/variables.ts";
-import { cached } from "../../../../util/maps.ts";
-import type { BoxSpace } from "../../../box-space.ts";
-import type { Cell } from "../../../components.ts";
-import type { Box } from "../../../local-sets.ts";
-import { ABSENT, IdMap, PairMap, Rows } from "../../../tables.ts";
+import type { BoxSpace } from "../../../sets/box-space.ts";
+import type { Cell } from "../../../sets/components.ts";
+import type { Box } from "../../../sets/local-sets.ts";
+import { ABSENT, IdMap, PairMap, Rows } from "../../../sets/tables.ts";
 import { ascending } from "../../renumbering/numbers.ts";
 
 const NO_MESSAGE = -1;

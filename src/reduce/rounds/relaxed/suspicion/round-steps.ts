@@ -2,10 +2,10 @@
  * Finds the steps between the states of one round on the path to a suspicion. That path has only records, and one of its
  * states may be several steps after the last. The result serves only the report and the aim of walks, and no verdict.
  */
-import type { BoxSpace } from "../../../box-space.ts";
-import { CENTRE } from "../../../components.ts";
-import { canPay } from "../../../expansion.ts";
-import type { Box } from "../../../local-sets.ts";
+import type { BoxSpace } from "../../../sets/box-space.ts";
+import { CENTRE } from "../../../sets/components.ts";
+import { canPay } from "../../../sets/expansion.ts";
+import type { Box } from "../../../sets/local-sets.ts";
 import type { Rounds } from "../../rounds.ts";
 import { type Move, Moves } from "../lasting/moves.ts";
 import { Post } from "../lasting/post.ts";

@@ -1,13 +1,13 @@
 /** Puts the path to a suspicion into words, and marks the steps that the relaxed search has added. */
 import { dismissSpecError } from "../../../../engine/evaluation/evaluate-spec.ts";
+import type { AboutSets, SuspectedStep } from "../../../../engine/objections/objection.ts";
 import { CapacityError } from "../../../../engine/parts/capacity-error.ts";
-import type { AboutSets, SuspectedStep } from "../../../../plan/objection.ts";
 import { SpecError } from "../../../../spec/errors.ts";
 import { CLAIMS_MAX, claimsIn } from "../../../../spec/state/budgets.ts";
 import { show } from "../../../../spec/values/show.ts";
-import type { BoxSearch } from "../../../box-search.ts";
-import { AssumptionChanged } from "../../../locality.ts";
-import type { StatePath } from "../../../witnesses.ts";
+import type { BoxSearch } from "../../../sets/box-search.ts";
+import { AssumptionChanged } from "../../../sets/locality.ts";
+import type { StatePath } from "../../../sets/witnesses.ts";
 import { afterClosing } from "../../confirm/waypoints.ts";
 import { fieldsOf } from "../../fields.ts";
 import { withoutOutages } from "../../outages.ts";

@@ -1,0 +1,17 @@
+/** The specs that ship with this package. */
+import { existsSync, realpathSync } from "node:fs";
+import { sep } from "node:path";
+import { fileURLToPath } from "node:url";
+
+export const SPECS = new URL("../../../specs/", import.meta.url);
+
+/** Returns the absolute path of a file, given its path relative to specs/. */
+export function inSpecs(file: string): string {
+  return fileURLToPath(new URL(file, SPECS));
+}
+
+/** Whether a file is one of the packaged specs or their modules. */
+export function isPackaged(file: string): boolean {
+  const specs = fileURLToPath(SPECS);
+  return existsSync(file) && existsSync(specs) && realpathSync(file).startsWith(realpathSync(specs) + sep);
+}

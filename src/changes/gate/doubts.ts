@@ -1,0 +1,56 @@
+/** Concludes the checks of `dscheck ci`. A cached result has all doubts, whatever the configuration says about them. */
+import { concluded, policyFor } from "../../check/notes/conclude.ts";
+import type { GivenNotePolicy } from "../../check/options/options.ts";
+import { withTypes } from "../../check/types/beside-search.ts";
+import { acceptingInWords, failingNotes, noteText } from "../../report/notes.ts";
+import { allowedGaps, FAILING_GAPS } from "./coverage/coverage.ts";
+import { closedGaps } from "./coverage/gaps.ts";
+import type { CiRow } from "./gate-text.ts";
+import type { CiCheck } from "./recorded-check.ts";
+import type { LookedUp } from "./run-check.ts";
+
+/** Returns the check with the flags `--strict` and `--allow-note` added to its own fields. */
+export function withNoteFlags(check: CiCheck, flags: GivenNotePolicy | undefined): CiCheck {
+  if (flags === undefined) return check;
+  const allowNotes = [...new Set([...(check.allowNotes ?? []), ...flags.allowed])];
+  return { ...check, allowNotes, ...(flags.isStrict !== undefined && { strict: flags.isStrict }) };
+}
+
+/** Returns a check's final result. `advice` has a remedy for the gaps that no other check closes, by their ids. */
+export function concludedRow(
+  row: CiRow,
+  { check, types }: Pick<LookedUp, "check" | "types">,
+  others: readonly CiRow[],
+  advice: ReadonlyMap<string, string>,
+): CiRow {
+  if (row.input === null) return row;
+  const { ids, caveats } = closedGaps(row, others);
+  const given = {
+    ...(check.strict !== undefined && { isStrict: check.strict }),
+    allowed: check.allowNotes ?? [],
+  };
+  const policy = {
+    ...policyFor(check.path, given),
+    kinds: FAILING_GAPS,
+    settled: [...allowedGaps(check), ...ids],
+  };
+  const input = concluded(withTypes(row.input, types), policy);
+  const { doubts } = input.run;
+  const texts = failingNotes(doubts).map((note) => {
+    const remedy = advice.get(note.id);
+    return `doubt: ${noteText(remedy === undefined ? note : { ...note, remedy })}`;
+  });
+  const unadvised = failingNotes(doubts).filter(({ id }) => !advice.has(id));
+  const accepting = row.good ? acceptingInWords({ notes: unadvised }) : null;
+  return {
+    ...row,
+    // The gate's expectation includes the counts.
+    input: {
+      ...input,
+      expected: input.report.expected?.met === false && row.good ? null : row.input.expected,
+    },
+    good: row.good && texts.length === 0,
+    differences: [...row.differences, ...texts, ...(accepting === null ? [] : [accepting])],
+    caveats,
+  };
+}

@@ -1,0 +1,128 @@
+/**
+ * Judges the edit of a spec by its mutants; see docs/internals/gate.md.
+ *
+ * The rule: a change is weaker if a mistake that the base's checks catch is no longer caught. The text of an edited
+ * property decides only where the mutants give no evidence.
+ */
+
+import { UserError } from "../../../base/errors.ts";
+import { displayPath } from "../../../base/os/paths.ts";
+import { type Change, MISTAKE } from "../../diff/outline/change.ts";
+import type { PairedMistake } from "../../mutate/evidence/comparison.ts";
+import { judgeProperties, type PropertyJudgement } from "../../mutate/evidence/edited-property.ts";
+import { Escapes, mistakeOfEmptied } from "../../mutate/evidence/escapes.ts";
+import { judgementInWords } from "../../mutate/evidence/property-text.ts";
+import { type FinishedChecks, whyEnded } from "../change/finished-checks.ts";
+import type { EditedSpec } from "../change/gate-changes.ts";
+import { baseCatalogue } from "./base-catalogue.ts";
+import { countsOf, type MutantCounts, type TriedCounts, violatedBy } from "./counts.ts";
+import { changeOfEmptied, changeOfLost, lostMistake } from "./lost-mistake.ts";
+import { untestedProperties } from "./rewritten-rules.ts";
+import { hasSameSearch } from "./same-search.ts";
+import { checksOf, isProbed, type Trial, withTrial } from "./trial.ts";
+import { firstLost, lostBy } from "./whole-checks.ts";
+
+const NO_MODEL = "none of its checks suits mutants";
+
+const BY_TEXT = "Its text decides.";
+
+export interface JudgedEdit<Counts = MutantCounts> {
+  /** The edited and the emptied properties, and the lost mistakes. */
+  readonly changes: readonly Change[];
+  readonly counts: Counts;
+}
+
+export async function judgeByMutants(edited: EditedSpec, run: FinishedChecks): Promise<JudgedEdit> {
+  const spec = displayPath(edited.pairs.find(({ now }) => now !== null)!.now!.path);
+  const judged = whyNotTried(edited, run) ?? (await tried(edited, run));
+  if (typeof judged !== "string") return { ...judged, counts: { spec, ...judged.counts } };
+  const byText = edited.properties.map((one) => ({ ...one, evidence: BY_TEXT }));
+  const unfinished = judged === whyEnded(run) ? [notCompared(spec, judged)] : [];
+  return { changes: [...byText, ...unfinished], counts: { spec, notTried: judged } };
+}
+
+/** A slow machine must not let a weaker gate pass. */
+function notCompared(file: string, why: string): Change {
+  const common = { kind: "spec", name: file, change: "changed", within: [], isWeaker: true } as const;
+  return { ...common, detail: `NOT COMPARED: ${why}`, location: { file, line: 1, column: 1 } };
+}
+
+function whyNotTried(edited: EditedSpec, run: FinishedChecks): string | null {
+  const { old, now } = checksOf(edited);
+  if (![old, now].every((checks) => checks.some(isProbed))) return NO_MODEL;
+  if (!now.some(run.options.isSelected)) return "the command names other checks";
+  // Every mutant of a spec that fails would count as caught.
+  const fails = run.rows.some(({ index, good }) => good === false && now.some((one) => one.index === index));
+  return whyEnded(run) ?? (fails ? "one of its checks fails" : null);
+}
+
+/** Returns the reason if the trial has no result. */
+async function tried(edited: EditedSpec, run: FinishedChecks): Promise<JudgedEdit<TriedCounts> | string> {
+  try {
+    return await withTrial(edited, run, async (trial) =>
+      (await trial.comparison.now.models()).length === 0 ? NO_MODEL : judge(trial),
+    );
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    return whyEnded(run) ?? `of this error: ${error.message}`;
+  }
+}
+
+async function judge(trial: Trial): Promise<JudgedEdit<TriedCounts>> {
+  const { comparison, edited, probed, run } = trial;
+  const catalogue = await baseCatalogue(comparison.old, probed.old, run);
+  const mistakes = comparison.paired(catalogue);
+  const names = edited.properties.map(({ name }) => name);
+  const rearranged = [...edited.rearranged];
+  // If no rule has changed, another formula cannot hide a bug of this very change. So mutants may clear it too.
+  for (const name of edited.reworded)
+    if (!rearranged.includes(name) && (await hasSameSearch(trial, name))) rearranged.push(name);
+  const judgements = await judgeProperties(comparison, mistakes, { names, rearranged });
+  const changes: Change[] = [];
+  for (const one of edited.properties)
+    changes.push(await withJudgement(trial, one, judgements.get(one.name)!));
+  const escapes = await Escapes.afterReplays(comparison, mistakes);
+  // One lost mistake suffices, and usually explains the others.
+  if (changes.every(({ mistake }) => mistake === undefined))
+    changes.push(...(await losses(trial, mistakes, escapes)));
+  if (changes.every(({ mistake }) => mistake === undefined))
+    changes.push(...(await untestedProperties(trial, catalogue, mistakes)));
+  const outcomes = {
+    caught: escapes.caught.length,
+    lost: changes.filter(({ kind }) => kind === MISTAKE).length,
+    inert: escapes.inert.map(({ partner }) => comparison.now.mutants[partner]),
+  };
+  return { changes, counts: countsOf(catalogue, mistakes, edited.selected, outcomes) };
+}
+
+async function losses(trial: Trial, mistakes: readonly PairedMistake[], escapes: Escapes): Promise<Change[]> {
+  const lost = await firstLost(trial, escapes);
+  if (lost !== null) return [changeOfLost(trial, lost)];
+  return emptiedProperties(
+    trial,
+    mistakes.filter((mistake) => !escapes.inert.includes(mistake)),
+  );
+}
+
+async function withJudgement(trial: Trial, change: Change, judgement: PropertyJudgement): Promise<Change> {
+  const judged = { ...change, isWeaker: judgement.outcome !== "kept", evidence: judgementInWords(judgement) };
+  if (!("mistake" in judgement)) return judged;
+  const lost = judgement.outcome === "lost" ? await lostBy(trial, change.name, judgement.mistake) : null;
+  if (lost !== null) return { ...judged, mistake: lostMistake(trial, lost) };
+  return judgement.outcome === "lost" ? { ...judged, evidence: BY_TEXT } : judged;
+}
+
+/** Looks at the unedited properties, which an edit of the actions may have emptied. */
+async function emptiedProperties(trial: Trial, mistakes: readonly PairedMistake[]): Promise<Change[]> {
+  const { comparison, edited } = trial;
+  const changes: Change[] = [];
+  for (const name of violatedBy(mistakes)) {
+    const failure = comparison.failureNow({ kind: "property", name });
+    const isChecked = (await comparison.now.models(failure)).length > 0;
+    if (!isChecked || edited.properties.some((one) => one.name === name)) continue;
+    const mistake = await mistakeOfEmptied(comparison, mistakes, name);
+    const lost = mistake && (await lostBy(trial, name, mistake));
+    if (lost !== null) changes.push(changeOfEmptied(trial, failure.name, lost));
+  }
+  return changes;
+}

@@ -1,0 +1,80 @@
+/** Opens both versions of an edited spec with their mutants. */
+
+import { checkOptions } from "../../../check/options/options.ts";
+import { Comparison } from "../../mutate/evidence/comparison.ts";
+import { MutableSpec } from "../../mutate/evidence/mutable-spec.ts";
+import type { InBase } from "../change/base-config.ts";
+import { type FinishedChecks, throwIfEnded } from "../change/finished-checks.ts";
+import type { CheckPair, EditedSpec } from "../change/gate-changes.ts";
+import { boundedCheck } from "../fallback/bounded-check.ts";
+import { type CiCheck, optionsOf } from "../recorded-check.ts";
+import { expectsNoViolation } from "../simulation.ts";
+
+export interface BothChecks {
+  readonly old: readonly CiCheck[];
+  readonly now: readonly CiCheck[];
+}
+
+export interface Trial {
+  readonly edited: EditedSpec;
+  readonly run: FinishedChecks;
+  /** The checks in whose models the mutants are tried. The index in such a list names a model. */
+  readonly probed: BothChecks;
+  readonly comparison: Comparison;
+}
+
+/** Returns the checks that expect no violation. Those of the base keep their own order, on which its catalogue depends. */
+export function checksOf({ pairs }: EditedSpec): BothChecks {
+  return {
+    old: pairs
+      .flatMap(({ old }) => old ?? [])
+      .filter(expectsNoViolation)
+      .sort((a, b) => a.index - b.index),
+    now: pairs.flatMap(({ now }) => now ?? []).filter(expectsNoViolation),
+  };
+}
+
+/** The bundle of a refinement has two specs. Such a check runs only on the suspects. */
+export function isProbed({ refines }: CiCheck): boolean {
+  return refines === undefined;
+}
+
+export async function withTrial<Result>(
+  edited: EditedSpec,
+  run: FinishedChecks,
+  work: (trial: Trial) => Promise<Result>,
+): Promise<Result> {
+  const { old, now } = checksOf(edited);
+  const probed = { old: old.filter(isProbed), now: now.filter(isProbed).map((check) => asRun(check, run)) };
+  const modelsOf = (pair: CheckPair): [number, number] => [
+    probed.old.findIndex(({ index }) => index === pair.old?.index),
+    probed.now.findIndex(({ index }) => index === pair.now?.index),
+  ];
+  const opened: MutableSpec[] = [];
+  try {
+    opened.push(await open(probed.old, run, run.base.config!.inBase));
+    opened.push(await open(probed.now, run, (task) => task()));
+    const checks = new Map(edited.pairs.map(modelsOf));
+    const { renamed, former } = edited;
+    const comparison = new Comparison({ old: opened[0], now: opened[1], checks, renamed, former });
+    return await work({ edited, run, probed, comparison });
+  } finally {
+    for (const spec of opened) await spec.end();
+  }
+}
+
+function asRun(check: CiCheck, { rows }: FinishedChecks): CiCheck {
+  const hasFallenBack = rows.some((row) => row.index === check.index && row.fellBack !== undefined);
+  return hasFallenBack ? boundedCheck(check) : check;
+}
+
+function open(checks: readonly CiCheck[], run: FinishedChecks, inPlace: InBase): Promise<MutableSpec> {
+  return MutableSpec.open({
+    path: checks[0].path,
+    checks: checks.map((check) => checkOptions(optionsOf(check), "program")),
+    around: async (task) => {
+      throwIfEnded(run);
+      return inPlace(task);
+    },
+  });
+}

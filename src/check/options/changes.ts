@@ -1,0 +1,30 @@
+/** Changes the options of a check: its parameters, or its mode. */
+import type { ParameterValues } from "../../search/bounds/declare.ts";
+import type { Mode } from "./combinations/features.ts";
+import { accepts } from "./combinations/refuse.ts";
+import { FEATURE_ROWS, type GivenParameter } from "./option-table.ts";
+import type { CheckedOptions } from "./options.ts";
+
+/** The options and parameters of a command that may be advised. */
+export type Proposal = Pick<CheckedOptions, "given" | "parameters">;
+
+/** Sets parameters. A parameter that was given keeps its place and its option; `by` is the option of any other. */
+export function withValues(
+  given: readonly GivenParameter[],
+  values: ParameterValues,
+  by: GivenParameter["by"] = "set",
+): GivenParameter[] {
+  const added = Object.keys(values).filter((name) => !given.some((one) => one.name === name));
+  return [
+    ...given.map((one) => ({ ...one, value: values[one.name] ?? one.value })),
+    ...added.map((name) => ({ name, value: values[name], by: name === "nodes" ? ("nodes" as const) : by })),
+  ];
+}
+
+/** Drops the options that a mode refuses. */
+export function fitting(mode: Mode, given: CheckedOptions["given"]): CheckedOptions["given"] {
+  const refused: string[] = FEATURE_ROWS.flatMap(([name]) =>
+    name === mode || accepts(mode, name) ? [] : name,
+  );
+  return Object.fromEntries(Object.entries(given).filter(([name]) => !refused.includes(name)));
+}

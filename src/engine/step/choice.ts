@@ -1,0 +1,103 @@
+/**
+ * Distinguishes steps that have the same text, such as two messages between the same nodes or two outcomes of one
+ * action, so that a trace can be written to a file and replayed. Steps that lead to the same state count as one,
+ * unless a step property sees an argument in which they differ.
+ */
+
+import { firstByKey } from "../../base/maps.ts";
+import { messagesFor } from "../evaluation/instances.ts";
+import { isFields, matches } from "./pattern.ts";
+import { argumentsOf } from "./step-text.ts";
+import { type Parts, readerOf, type Stepper, type Successor } from "./stepper.ts";
+import type { Itf, StepChoice } from "./trace.ts";
+
+/** Returns a key that is equal for two steps with the same text if they count as one. */
+export function outcomeKey(
+  stepper: Stepper,
+  step: Pick<Successor, "instance" | "argument" | "parts">,
+): string {
+  return `${stepper.keyOf(step.parts)}\u0100${stepper.labelOf(step)?.key ?? ""}`;
+}
+
+/** Returns the first successor for each distinct next state and label. */
+export function differentStates(stepper: Stepper, successors: readonly Successor[]): Successor[] {
+  return firstByKey(successors, (step) => outcomeKey(stepper, step));
+}
+
+/** Returns the distinct initial states, in the spec's order. */
+export function differentInitialStates(stepper: Stepper): Parts[] {
+  return [...new Map(stepper.initialStates().map((parts) => [stepper.keyOf(parts), parts])).values()];
+}
+
+export function initialChoice(stepper: Stepper, parts: Parts): StepChoice | null {
+  const keys = differentInitialStates(stepper).map((state) => stepper.keyOf(state));
+  return keys.length <= 1
+    ? null
+    : { of: keys.length, arguments: null, place: placeIn(keys, stepper.keyOf(parts)) };
+}
+
+/** Returns how to select `made` among the steps with the same text; null if they all lead to the same state. */
+export function stepChoice(
+  stepper: Stepper,
+  made: Pick<Successor, "from" | "instance" | "argument" | "text" | "parts">,
+): StepChoice | null {
+  const all = rivalsOf(stepper, made).filter(({ text }) => text === made.text);
+  const of = differentStates(stepper, all).length;
+  if (of === 1) return null;
+  const key = outcomeKey(stepper, made);
+  const pattern = distinguishingPattern(
+    argumentsOf(made.instance, made.argument),
+    all
+      .filter((step) => outcomeKey(stepper, step) !== key)
+      .map(({ instance, argument }) => argumentsOf(instance, argument)),
+  );
+  const left = differentStates(
+    stepper,
+    all.filter(
+      ({ instance, argument }) => pattern === null || matches(pattern, argumentsOf(instance, argument)),
+    ),
+  ).map((step) => outcomeKey(stepper, step));
+  return { of, arguments: pattern, place: left.length === 1 ? null : placeIn(left, key) };
+}
+
+/** Returns the steps that may have the same text. A replay on a real library also has those that a guided search disables. */
+function rivalsOf(
+  stepper: Stepper,
+  { from, instance }: Pick<Successor, "from" | "instance">,
+): readonly Successor[] {
+  const hooks = stepper.model.driverHooks;
+  if (hooks === null) return stepper.expand(from).successors;
+  return hooks.unconfined(() =>
+    messagesFor(instance, readerOf(from)).flatMap(
+      (message) => stepper.expandBy(instance, message, from).successors,
+    ),
+  );
+}
+
+function placeIn(keys: readonly string[], key: string): number {
+  const at = keys.indexOf(key);
+  if (at < 0) throw new Error("cannot reproduce a step of the trace: no enabled step matches it");
+  return at + 1;
+}
+
+type Arguments = Readonly<Record<string, Itf>>;
+
+/**
+ * Returns a pattern that selects the arguments `given` among the alternatives in `all`. Prefers a pattern with a single
+ * field. Returns null if no pattern can exclude an alternative, because even the whole of `given` matches them all.
+ */
+function distinguishingPattern(given: Arguments, all: readonly Arguments[]): Arguments | null {
+  const others = all.filter((one) => !matches(given, one));
+  if (others.length === 0) return null;
+  const { message } = given;
+  const candidates: Arguments[] = isFields<Itf>(message)
+    ? [
+        ...Object.entries(message).map(([field, value]) => ({ message: { [field]: value } })),
+        { message: Object.fromEntries(Object.entries(message).filter(([field]) => !ENDS.includes(field))) },
+      ]
+    : Object.entries(given).map(([name, value]) => ({ [name]: value }));
+  return candidates.find((pattern) => !others.some((one) => matches(pattern, one))) ?? given;
+}
+
+/** Message fields that the text of a delivery already shows. */
+const ENDS: readonly string[] = ["from", "to"];

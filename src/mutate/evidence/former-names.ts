@@ -1,9 +1,0 @@
-/** The names that an edit has changed. `src/diff/outline/renaming.ts` finds them. */
-
-/** The old name of each renamed state variable, field or string. */
-export type FormerNames = ReadonlyMap<string, string>;
-
-/** Returns the key for a state variable, because a field may have the same name. */
-export function stateName(declared: string): string {
-  return `state ${declared}`;
-}

@@ -1,0 +1,219 @@
+/** Lists the parameters by which the plain command makes a model larger or smaller, and the faults that it switches on. */
+import type { Spec } from "../../spec/define-spec.ts";
+import { isStandardFault } from "../../spec/faults/index.ts";
+import { declaresPersistence } from "../../spec/faults/restart.ts";
+import { computesWith, hasWord } from "../../spec/source-facts.ts";
+import { mentionsRounds } from "../../spec/unlimited/parameters.ts";
+import { declaredWith, type ParameterValues, type SizedModel, startableWith } from "./declare.ts";
+import { limitsOf, Sizes } from "./sizes.ts";
+
+export interface Resizing {
+  readonly name: string;
+  /** "cluster" is a number of nodes, and "ids" that of any other ids, such as clients. "bound" includes budgets. */
+  readonly role: "bound" | "fault" | "cluster" | "ids";
+  /** Infinity for "any". */
+  readonly value: number;
+  /** The bounds and budgets whose limits it sets. */
+  readonly limits: readonly string[];
+  /** The distance to the next higher value; null if dscheck must not raise the parameter. */
+  readonly step: number | null;
+  /** The lowest value for a smaller model. The spec accepts the lowest values of all parameters together. */
+  readonly lowest: number;
+  /** The value if even the lowest values are too large: no fault, and two nodes if nothing else depends on their number. */
+  readonly least: number;
+  /** `value`, or a small number in place of "any" if the spec accepts that. */
+  readonly usual: number;
+  /** Another parameter that may have to change with this one, such as the size of a quorum. */
+  readonly tiedTo?: string;
+}
+
+/** A spec may refuse the next numbers of ids, for example all but those of the form 3f + 1. */
+const STEPS = { bound: [1], fault: [1], cluster: [1, 2, 3], ids: [1, 2, 3] };
+
+/** A budget of 0 disables its action, one round has no change of leader, and two nodes are both needed for a majority. */
+const LOWEST = { bound: 1, rounds: 2, fault: 1, cluster: 3, ids: 1 };
+
+const FEWEST_NODES = 2;
+
+/** A spec may refuse a range of low values, but a budget of millions is not tried value by value. */
+const TRIED_VALUES_MAX = 8;
+
+/** A cluster of any size recovers from these. */
+const PASSING_FAULTS = [
+  "restart",
+  "powerLoss",
+  "pause",
+  "partition",
+  "isolation",
+  "oneWayPartition",
+  "disconnect",
+  "loss",
+  "duplication",
+];
+
+/** No protocol is safe with any number of such faults. */
+const BYZANTINE = /byzantine|traitor|malicious|faulty|equivocat/i;
+
+interface Classified extends Pick<Resizing, "name" | "value" | "limits"> {
+  /** Null for any other integer. dscheck cannot know what it means, and leaves it alone. */
+  readonly role: Resizing["role"] | null;
+  /** The sets that grow with it, and the size of the largest. */
+  readonly sets: readonly string[];
+  readonly idCount: number;
+}
+
+/** Returns the bounds, then the faults, then the numbers of ids. */
+export function resizingsOf(spec: Spec, given: SizedModel): Resizing[] {
+  const names = [...new Set([...Object.keys(given.parameters), ...impliedFaults(given)])];
+  const integers = names.filter((name) => spec.parameterNamed(name)?.type === "integer");
+  const first = integers.map((name) => classified(spec, given, name));
+  const others = first.filter(({ role, value }) => role === null && value !== 0).map(({ name }) => name);
+  const sizes = new Sizes(spec, given.parameters, given.model);
+  const quorums = others.filter((name) => sizes.mayBeQuorum(name));
+  const [tiedTo] = quorums;
+  const all = withCluster(first, given, Math.min(...quorums.map((name) => Number(given.parameters[name]))));
+  const needNodes = [...others, ...all.filter(isLastingFault).map(({ name }) => name)];
+  const isFree = others.length === 0 && !hasWord("byzantineQuorum()");
+  const resizings: Resizing[] = [];
+  let smallest = given.parameters;
+  for (const role of ["bound", "fault", "ids", "cluster"] as const)
+    for (const { name, value, limits } of all.filter((one) => one.role === role)) {
+      const usual = Number.isFinite(value) ? value : standInForAny(spec, given, name, role);
+      const floor =
+        role === "cluster" ? clusterFloor(spec, given, name, needNodes) : floorOf(spec, name, role);
+      const lowest = lowestAccepted(spec, smallest, name, [floor, usual]);
+      if (name in smallest && lowest < value) smallest = { ...smallest, [name]: lowest };
+      const step = stepOf(spec, given, { name, role, value });
+      const fewest = role === "fault" ? 0 : role === "cluster" && isFree ? FEWEST_NODES : lowest;
+      const least = fewest < lowest && accepts(spec, smallest, name, fewest) ? fewest : lowest;
+      resizings.push({
+        name,
+        role,
+        value,
+        limits,
+        step,
+        lowest,
+        least,
+        usual,
+        ...(role === "cluster" && tiedTo && { tiedTo }),
+      });
+    }
+  return resizings;
+}
+
+/** Whether a fault is on, and may take a node or its data away for good. Nothing is known about a spec's own fault. */
+function isLastingFault({ name, role, value }: Classified): boolean {
+  return role === "fault" && value > 0 && !PASSING_FAULTS.includes(name);
+}
+
+/** Returns the faults for which the spec has code, and which it therefore means to tolerate. */
+function impliedFaults({ model }: SizedModel): string[] {
+  return [
+    ...(model.variables.some(declaresPersistence) ? ["restart"] : []),
+    ...(hasWord("isDown") ? ["crash"] : []),
+  ];
+}
+
+function classified(spec: Spec, given: SizedModel, name: string): Classified {
+  const value = Number(spec.withLimits(given.parameters)[name] ?? 0);
+  const declared = spec.parameterNamed(name);
+  const plain = { name, value, limits: [], sets: [], idCount: 0 };
+  if (declared?.type === "integer" && declared.fault) return { ...plain, role: "fault" };
+  if (!Number.isFinite(value)) return { ...plain, role: "bound" };
+  const grown = new Sizes(spec, given.parameters, given.model).grownBy(name);
+  const idCount = Math.max(0, ...grown.map(({ size }) => size));
+  if (name === "nodes" || (grown.length > 0 && given.model.idSets.length > 0))
+    return { ...plain, role: "ids", sets: grown.map(({ set }) => set), idCount };
+  const other = [1, -1].reduce<SizedModel | null>(
+    (found, change) => found ?? declaredWith(spec, { ...given.parameters, [name]: value + change }),
+    null,
+  );
+  const limits = other === null ? [] : changedLimits(given, other);
+  const faults = [given, other].flatMap((one) => one?.model.variables.filter(({ fault }) => fault) ?? []);
+  if (faults.some((one) => limits.includes(one.name))) return { ...plain, role: "fault" };
+  return { ...plain, limits, idCount, role: limits.length > 0 ? "bound" : grown.length > 0 ? "ids" : null };
+}
+
+function changedLimits(given: SizedModel, other: SizedModel): string[] {
+  const [before, after] = [limitsOf(given.model), limitsOf(other.model)];
+  return [...new Set([...before.keys(), ...after.keys()])].filter(
+    (one) => before.get(one) !== after.get(one),
+  );
+}
+
+/** One member does for a set of clients. It does not for the largest set, for one whose members may fail, or for one that may form a `quorum`. */
+function withCluster(all: readonly Classified[], { model }: SizedModel, quorum: number): Classified[] {
+  const largest = Math.max(...model.idSets.map(({ size }) => size), ...all.map(({ idCount }) => idCount));
+  const hasNodes = all.some(({ name }) => name === "nodes");
+  const hasOwnFaults = model.actions.some(
+    ({ fault, isStandardFault, transport }) => fault !== null && !isStandardFault && transport === null,
+  );
+  const isCluster = ({ name, idCount, sets }: Classified): boolean =>
+    name === "nodes" ||
+    idCount >= quorum ||
+    (!hasNodes && (idCount === largest || hasOwnFaults)) ||
+    model.appliedFaults.some(({ nodes }) => sets.some((set) => set === nodes));
+  return all.map((one) => (one.role === "ids" && isCluster(one) ? { ...one, role: "cluster" } : one));
+}
+
+function stepOf(
+  spec: Spec,
+  given: SizedModel,
+  { name, role, value }: Pick<Resizing, "name" | "role" | "value">,
+): number | null {
+  if (!Number.isFinite(value) || spec.notTolerated.includes(name)) return null;
+  if (role === "fault" && value === 0 && !(isStandardFault(name) && impliedFaults(given).includes(name)))
+    return null;
+  // The amount of such a fault is an assumption of the protocol, like the f of 3f + 1.
+  if (role === "fault" && !isStandardFault(name)) {
+    const isAssumed =
+      hasWord(computesWith(name)) || BYZANTINE.test(`${name} ${spec.parameters[name].meaning}`);
+    if (isAssumed) return null;
+  }
+  return STEPS[role].find((step) => accepts(spec, given.parameters, name, value + step)) ?? null;
+}
+
+function floorOf(spec: Spec, name: string, role: Resizing["role"]): number {
+  const declared = spec.parameters[name];
+  const isRounds = role === "bound" && declared?.type === "integer" && mentionsRounds(name, declared);
+  return LOWEST[isRounds ? "rounds" : role];
+}
+
+/**
+ * `needNodes` has the parameters with which a correct protocol may fail in a small cluster: lasting faults, and integers that
+ * may count traitors or the members of a quorum. Only the spec's defaults are known to fit together.
+ */
+function clusterFloor(spec: Spec, given: SizedModel, name: string, needNodes: readonly string[]): number {
+  if (needNodes.length === 0 && !hasWord("byzantineQuorum()")) return LOWEST.cluster;
+  const areUsual = needNodes.every(
+    (other) => given.parameters[other] === spec.parameterNamed(other)!.default,
+  );
+  return Math.max(LOWEST.cluster, Number(areUsual ? spec.parameters[name].default : given.parameters[name]));
+}
+
+/** Returns Infinity if the spec insists on "any". */
+function standInForAny(spec: Spec, given: SizedModel, name: string, role: Resizing["role"]): number {
+  const usual = Number(spec.withLimits({ [name]: spec.parameterNamed(name)!.default })[name]);
+  const standIn = Math.max(
+    role === "fault" ? LOWEST.fault : LOWEST.rounds,
+    Number.isFinite(usual) ? usual : 0,
+  );
+  return role !== "fault" || accepts(spec, given.parameters, name, standIn) ? standIn : Infinity;
+}
+
+function accepts(spec: Spec, values: ParameterValues, name: string, value: number): boolean {
+  return startableWith(spec, { ...values, [name]: value }) !== null;
+}
+
+function lowestAccepted(
+  spec: Spec,
+  values: ParameterValues,
+  name: string,
+  [floor, highest]: readonly [number, number],
+): number {
+  const declared = spec.parameterNamed(name);
+  const first = Math.max(floor, declared?.type === "integer" ? declared.min : 0);
+  for (let value = first; value < Math.min(highest, first + TRIED_VALUES_MAX); value++)
+    if (accepts(spec, values, name, value)) return value;
+  return highest;
+}

@@ -1,0 +1,88 @@
+/** Describes steps in words, for the rows of the diagram, for screen readers and for tooltips. */
+
+import type { TraceMessage, TraceStep } from "../../engine/step/trace.ts";
+import { broadcasts, namesText } from "../../report/broadcasts.ts";
+import { changesBesideMessages, changesOf } from "../../report/changes.ts";
+import { endText, formatMessage, MESSAGE_WORDS, recordFields } from "../../report/itf.ts";
+import { afterLast } from "../../report/lasso.ts";
+import { viewsFirst } from "../../report/library.ts";
+import { networksIn } from "../../report/messages.ts";
+import { namesNetworks, notation } from "../../report/notation.ts";
+import type { Look } from "./diagram/diagram.ts";
+import { changeText } from "./diagram/lanes.ts";
+import type { Subject } from "./source.ts";
+import type { UiState } from "./ui-state.ts";
+
+const CHANGE_LENGTH_USUAL = 32;
+
+/** Summarizes a step's changes outside networks and budgets: `currentTerm → 1, role → leader`. */
+export function summaryOf(
+  step: TraceStep,
+  before: TraceStep | null,
+  { networks, budgets }: Pick<Subject, "networks" | "budgets">,
+): string {
+  if (before === null) return "";
+  const excluded = [...networks, ...networksIn([step]), ...budgets];
+  const changes = changesOf(before.state, step.state, networks).filter(
+    ({ path }) => !excluded.includes(/^[^.[]*/.exec(path)![0]),
+  );
+  if (changes.length === 0) return changesOf(before.state, step.state).length === 0 ? "changes nothing" : "";
+  const texts = viewsFirst(changes).map(
+    (change) => `${change.path.replace(/^\w+\[[^\]]*\]\./, "")} ${changeText(change)}`,
+  );
+  // A row is cut off, and the history variables of a TLA+ spec are long.
+  const isLong = (text: string): boolean => notation() !== undefined && text.length > CHANGE_LENGTH_USUAL;
+  return [...texts.filter((text) => !isLong(text)), ...texts.filter(isLong)].join(", ");
+}
+
+/** Returns a text for each message. The messages of a broadcast share one: `n1→n2, n3 Vote {term: 1}`. */
+export function messageTexts(messages: readonly TraceMessage[], networks: readonly string[]): string[] {
+  return broadcasts(messages).map((all) => {
+    const [{ network, from, to, message }] = all;
+    const where = namesNetworks(networks) ? `${network} ` : "";
+    const receivers = namesText(all.map((one) => endText(one.to)));
+    return `${where}${from === null ? "" : endText(from)}→${receivers} ${formatMessage(message, from, to)}`;
+  });
+}
+
+/** Describes a step in a few sentences for a screen reader. */
+export function announcementOf(
+  step: TraceStep,
+  before: TraceStep | null,
+  last: number,
+  networks: readonly string[],
+): string {
+  if (before === null) return `Step ${step.step} of ${last}: initial state.`;
+  const listText = (messages: readonly TraceMessage[]): string =>
+    messages
+      .map(({ from, to, message }) => {
+        const { type } = recordFields(message) ?? {};
+        const text = typeof type === "string" ? type : formatMessage(message, from, to);
+        return `${text} ${from === null ? "" : `from ${from} `}to ${to}`;
+      })
+      .join(", ");
+  const changes = changesBesideMessages(before.state, step.state, networks, step).length;
+  return [
+    `Step ${step.step} of ${last}: ${step.action ?? ""}.`,
+    ...(step.fault ? ["A fault."] : []),
+    ...(step.relevant ? ["The failed property depends on this step."] : []),
+    ...MESSAGE_WORDS.filter((word) => step[word].length > 0).map(
+      (word) => `${word[0].toUpperCase()}${word.slice(1)} ${listText(step[word])}.`,
+    ),
+    changes === 0 ? "No value changed." : `${changes} ${changes === 1 ? "value" : "values"} changed.`,
+  ].join(" ");
+}
+
+/** Describes a lasso's loop for a screen reader. Returns "" unless `at` is the last step of a lasso. */
+export function endingText(ui: UiState, at: number): string {
+  const ending = ui.trace.value.failure?.ending;
+  const last = ui.last.value;
+  return ending === undefined || at !== ui.origin.value + last ? "" : ` Then ${afterLast(ending, last)}.`;
+}
+
+export function marksText(step: TraceStep, at: number, look: Look): string {
+  return [
+    ...(step.relevant && at > 0 ? ["the failed property depends on this step"] : []),
+    ...(step.fault ? [look === "fault" ? "a fault" : `a fault: ${look}`] : []),
+  ].join("; ");
+}

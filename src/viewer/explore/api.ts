@@ -1,0 +1,156 @@
+/**
+ * The requests and responses between the page and the server of `dscheck explore`, as plain data. The server does not
+ * store the user's path through the model, so the page sends the path with each request.
+ */
+
+import type { TraceStep, Violation } from "../../engine/step/trace.ts";
+import type { Change } from "../../report/changes.ts";
+import type { SummaryLine } from "../../report/outcome.ts";
+import type { RunInfo } from "../../report/run-info.ts";
+
+/** A path through the model, as 0-based indexes: which initial state, then which successor at each step. */
+export type Path = readonly number[];
+
+/** The response to `GET api/model`. */
+export interface ModelAnswer {
+  readonly run: Pick<
+    RunInfo,
+    "version" | "spec" | "file" | "parameters" | "command" | "declared" | "networks" | "budgets" | "meanings"
+  >;
+  readonly status: StatusAnswer;
+}
+
+/** The response to `GET api/status`, which the page polls. */
+export interface StatusAnswer {
+  /** Counts the loads of the spec. Responses with different counts may describe different models, so never mix them. */
+  readonly loading: number;
+  /** Whether the files of the spec have changed since it was loaded. */
+  readonly isOutdated: boolean;
+  readonly search: SearchStatus;
+}
+
+export type SearchStatus =
+  | { readonly state: "none" }
+  | {
+      readonly state: "running";
+      readonly distinct: number;
+      readonly depth: number;
+      readonly seconds: number;
+    }
+  | {
+      readonly state: "done";
+      /** One line with the outcome and the size of the search. */
+      readonly summary: string;
+      /** The verdict and its limits, as a check prints them. */
+      readonly lines: readonly SummaryLine[];
+      /** Whether the search saw every state within the bounds. */
+      readonly sawAll: boolean;
+      readonly found: readonly FoundTrace[];
+    }
+  /** `needsReload` means that the spec must be loaded again with `m.ignore` off. */
+  | { readonly state: "failed"; readonly message: string; readonly needsReload?: true };
+
+export interface FoundTrace extends Pick<Violation, "kind" | "property" | "instance"> {
+  /** Such as `Invariant ElectionSafety is violated after 7 steps (specs/raft.ts:123)`. */
+  readonly title: string;
+  readonly path: Path;
+}
+
+export type FailureNow = Pick<
+  Violation,
+  "kind" | "property" | "instance" | "message" | "explanation" | "reads" | "location"
+>;
+
+/** A failure after the step with this number. */
+export interface EarlierFailure extends Pick<Violation, "kind" | "property" | "instance"> {
+  readonly step: number;
+}
+
+/** An option that the user can pick: a successor, or one of several initial states. */
+export interface Offer
+  extends Omit<TraceStep, "step" | "state" | "enabled" | "relevant" | "choice" | "location"> {
+  /** Such as `Timeout(n1)` or `initial state 2`. */
+  readonly action: string;
+  /** Text that tells this offer from others with the same `action`. Empty if there are no others. */
+  readonly detail: string;
+  /** The changes that the step would make outside the networks. */
+  readonly changes: readonly Change[];
+  /** The names of the invariants and step properties that the step would violate. */
+  readonly violates: readonly string[];
+  /** If this offer leads back to a state on the path, the number of that state's step. Otherwise null. */
+  readonly repeats: number | null;
+}
+
+/** The response to `GET api/state?path=0.2.1&from=2&failure=NAME`. `failure` is optional. */
+export interface StateAnswer {
+  readonly loading: number;
+  /** The longest valid prefix of the requested path. */
+  readonly path: Path;
+  /** One line that says why `path` is shorter than requested; null if it is complete. */
+  readonly cutShort: string | null;
+  /** A hash of the last state. Equal states have equal digests in every process. */
+  readonly digest: string;
+  /** The number of the first step in `steps`. */
+  readonly from: number;
+  readonly steps: readonly TraceStep[];
+  readonly title: string;
+  /** The failures in the last state. The one that the request names comes first. */
+  readonly failures: readonly FailureNow[];
+  /** The failures before the last state, in the order of the steps. */
+  readonly earlier: readonly EarlierFailure[];
+  readonly initialCount: number;
+  /** The steps that last wrote the values that the first failure read. */
+  readonly relevant: readonly number[];
+  /** The reachability properties that the last state satisfies. */
+  readonly reached: readonly string[];
+  /** Why the last state has no successor; null if an action is enabled or throws. */
+  readonly end: "final" | "deadlock" | "bound" | null;
+  /** Whether a bound or a budget blocks some step in the last state. */
+  readonly isCut: boolean;
+  /** The constraints that the last state violates. A search would not expand such a state. */
+  readonly outside: readonly string[];
+  readonly offers: readonly Offer[];
+}
+
+/** The response to `POST api/reload`. The request's body is the current path. */
+export interface ReloadAnswer {
+  readonly status: StatusAnswer;
+  /** The corresponding path in the reloaded spec, as far as its steps are still enabled. */
+  readonly path: Path;
+  /** A notice for the user if the reload shortened the path or changed its states. Otherwise null. */
+  readonly told: string | null;
+}
+
+export interface ErrorAnswer {
+  readonly error: string;
+}
+
+/** Formats a path as `0.2.1`. The empty path gives "". */
+export function pathText(path: Path): string {
+  return path.join(".");
+}
+
+/** Parses the result of `pathText`. Returns null for an invalid text. */
+export function parsePath(text: string): Path | null {
+  if (text === "") return [];
+  const words = text.split(".");
+  return words.every((word) => /^\d{1,6}$/.test(word)) ? words.map(Number) : null;
+}
+
+/** A path with the digest of its last state. In a URL it is written as `0.2.1-5f3a9c01`. */
+export interface Link {
+  readonly path: Path;
+  /** Null if the link has no digest to verify. */
+  readonly digest: string | null;
+}
+
+export function linkText({ path, digest }: Link): string {
+  return digest === null || digest === "" ? pathText(path) : `${pathText(path)}-${digest}`;
+}
+
+/** Parses the result of `linkText`. Returns null for an invalid text. */
+export function parseLink(text: string): Link | null {
+  const match = /^([\d.]*)(?:-([0-9a-f]{8}))?$/.exec(text);
+  const path = match === null ? null : parsePath(match[1]);
+  return path === null ? null : { path, digest: match![2] ?? null };
+}
