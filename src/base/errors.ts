@@ -1,7 +1,6 @@
 /** Errors that end a command. Each has a one-line message and an exit code from docs/commands/CLI.md. */
 
-import type { Place } from "../engine/step/trace.ts";
-import { withoutHooks } from "../spec/errors.ts";
+import type { Place } from "./place.ts";
 import { logLine } from "./text/printable.ts";
 
 /** The exit codes. They match TLC's where TLC has an equivalent. */
@@ -66,17 +65,6 @@ export class InternalError extends Error {
 
 export function oneLine(text: string): string {
   return text.replace(/\s*\n\s*/g, " ").trim();
-}
-
-/** Returns a text such as `TypeError: x is not a function` for any thrown value; never throws itself. */
-export function describeThrown(thrown: unknown): string {
-  try {
-    if (thrown instanceof Error)
-      return thrown.message === "" ? thrown.name : oneLine(`${thrown.name}: ${withoutHooks(thrown.message)}`);
-    return `the thrown value is ${oneLine(JSON.stringify(thrown) ?? String(thrown))}`;
-  } catch {
-    return "the thrown value cannot be printed";
-  }
 }
 
 /** Prints an internal error and asks the user for a bug report. */

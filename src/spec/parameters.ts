@@ -3,9 +3,9 @@
  * flag of the command (`--set maxTerm=3`; `--nodes` and `--faults` are short for some of them).
  */
 
+import { wholeNumber } from "../base/numbers.ts";
 import { ParameterError, SpecError } from "./errors.ts";
 import { ANY, asAmount, asLimit, type FaultAmount, isAny } from "./faults/amounts.ts";
-import { wholeNumber } from "./numbers.ts";
 
 interface Common<T> {
   readonly default: T;

@@ -99,18 +99,10 @@ const WITHOUT_BUILT_INS = [
   "src/viewer/app/",
 ];
 
-/** The files that still import a higher layer. */
-const UPWARD = [
-  "src/base/errors.ts",
-  "src/base/os/memory.ts",
-  "src/search/worker-thread.ts",
-  "src/report/formats/html.ts",
-];
-
 const isIn = (file: string, prefixes: readonly string[]): boolean =>
   prefixes.some((prefix) => file.startsWith(prefix));
 
-/** The files directly in `src` are the exports of the package, and lie above all layers. */
+/** The files directly in `src` lie above all layers: the exports of the package, and a worker's entry. */
 function heightOf(file: string): number {
   const height = LAYERS.indexOf(file.split("/")[1]);
   return height === -1 ? LAYERS.length : height;
@@ -121,7 +113,6 @@ function isAllowed({ file, target }: Import): boolean {
     return target.startsWith("specs/") || ["dscheck", "immutable"].includes(target);
   if (target.startsWith("node:")) return !isIn(file, WITHOUT_BUILT_INS);
   if (!target.startsWith("src/")) return PACKAGES.some((name) => `${target}/`.startsWith(`${name}/`));
-  if (UPWARD.includes(file)) return true;
   if (heightOf(target) > heightOf(file)) return false;
   return Object.entries(ONLY).every(
     ([folder, others]) => !file.startsWith(folder) || isIn(target, [folder, "src/base/", ...others]),

@@ -199,7 +199,7 @@ test("it holds every file of dist that the source or an example names by its pat
     })
     .filter((file) => file.startsWith("dist/"));
   expect(named).toEqual(
-    expect.arrayContaining(["dist/search/worker-thread.js", "dist/tla/spec.js", "dist/index.d.ts"]),
+    expect.arrayContaining(["dist/worker-thread.js", "dist/tla/spec.js", "dist/index.d.ts"]),
   );
   expect(named.filter((file) => !packed.includes(file))).toEqual([]);
 });

@@ -9,13 +9,13 @@ import type { Violation } from "../../src/engine/step/trace.ts";
 import { scenarioOf } from "../../src/report/claim.ts";
 import { amended, type ConclusionKind, conclusionOf } from "../../src/report/conclusion.ts";
 import { REPORT_KINDS, type ReportKindName, reportFiles, textOfRun } from "../../src/report/formats/kinds.ts";
+import type { Snapshot } from "../../src/report/formats/page-data.ts";
 import type { ReportInput } from "../../src/report/formats/report-input.ts";
 import { type Outcome, outcomeWords, type ReplayOutcome, TONES } from "../../src/report/outcome.ts";
 import type { RunInfo } from "../../src/report/run-info.ts";
 import type { Replayed } from "../../src/report/text/replay-lines.ts";
 import type { SearchResult, Verdict } from "../../src/search/result.ts";
 import { snapshotOfReport } from "../../src/viewer/app/report-file.ts";
-import type { Snapshot } from "../../src/viewer/app/source.ts";
 import { shownBy } from "./pages.ts";
 import { PLAIN, reportInput, result, run, step, violation } from "./results.ts";
 

@@ -1,8 +1,8 @@
 /** Steps made by hand for tests of the diagram: three nodes and a network whose content is given. */
 
 import type { Itf, TraceMessage, TraceStep } from "../../src/engine/step/trace.ts";
+import type { Failure, Subject } from "../../src/report/formats/page-data.ts";
 import { type Diagram, diagramOf } from "../../src/viewer/app/diagram/diagram.ts";
-import type { Failure, Subject } from "../../src/viewer/app/source.ts";
 import * as results from "../report/results.ts";
 import { declared, nodeNames } from "./synthetic.ts";
 

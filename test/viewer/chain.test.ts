@@ -1,8 +1,8 @@
 /** What a failure goes back to, and how much of that is shown. */
 import { expect, test } from "vitest";
+import type { Failure } from "../../src/report/formats/page-data.ts";
 import { chainOf, mostRelevant } from "../../src/viewer/app/diagram/chain.ts";
 import { shownSteps } from "../../src/viewer/app/diagram/diagram.ts";
-import type { Failure } from "../../src/viewer/app/source.ts";
 import * as results from "../report/results.ts";
 import { diagram, FAILURE, holding, message, START, sending } from "./by-hand.ts";
 

@@ -1,8 +1,8 @@
 /** Which lanes there are besides nodes, and what a reader would call the role of a node. */
 import { describe, expect, test } from "vitest";
 import type { Itf, TraceStep } from "../../src/engine/step/trace.ts";
+import type { Subject } from "../../src/report/formats/page-data.ts";
 import { roleAt, rolesOf, sharedVariables, valueChange } from "../../src/viewer/app/diagram/lanes.ts";
-import type { Subject } from "../../src/viewer/app/source.ts";
 import * as results from "../report/results.ts";
 import { diagram, FAILURE, NODES, SUBJECT } from "./by-hand.ts";
 

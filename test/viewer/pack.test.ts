@@ -1,7 +1,7 @@
 /** Embedded data: nothing is lost, what is equal is one object, and a long trace stays small. */
 import { expect, test } from "vitest";
-import { packSnapshot, unpackSnapshot } from "../../src/viewer/app/pack.ts";
-import type { Snapshot } from "../../src/viewer/app/source.ts";
+import { packSnapshot, unpackSnapshot } from "../../src/report/formats/packed-page-data.ts";
+import type { Snapshot } from "../../src/report/formats/page-data.ts";
 import * as results from "../report/results.ts";
 import { declared, nodeNames, syntheticTrace } from "./synthetic.ts";
 

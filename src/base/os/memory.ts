@@ -1,6 +1,6 @@
 /** The memory that this process may use: the machine's, or its container's if that is less. */
 import { totalmem } from "node:os";
-import { positiveNumber } from "../../spec/numbers.ts";
+import { positiveNumber } from "../numbers.ts";
 import { controlGroups } from "./control-groups.ts";
 
 /** Returns the share of the available memory that a search uses by default. The rest is for other processes. */

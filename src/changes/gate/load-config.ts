@@ -2,11 +2,12 @@
 
 import { readFileSync } from "node:fs";
 import { dirname, relative, resolve } from "node:path";
-import { describeThrown, EXIT, UserError } from "../../base/errors.ts";
+import { EXIT, UserError } from "../../base/errors.ts";
 import { documentPath } from "../../base/os/documents.ts";
 import { displayPath, slashed } from "../../base/os/paths.ts";
 import { statOfInput } from "../../base/os/stat.ts";
 import { packagedSpec } from "../../check/command-line/packaged-spec.ts";
+import { describeThrown } from "../../check/errors/describe-thrown.ts";
 import { bundle } from "../../check/load/bundle.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { preparingLimits } from "../../check/load/thread-limits.ts";

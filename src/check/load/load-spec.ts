@@ -1,6 +1,6 @@
 /** Bundles, imports and validates a spec file. Every failure becomes a one-line error. */
 import "../../sanitizer/patches/index.ts";
-import { describeThrown, EXIT, UserError } from "../../base/errors.ts";
+import { EXIT, UserError } from "../../base/errors.ts";
 import { documentPath } from "../../base/os/documents.ts";
 import { displayPath } from "../../base/os/paths.ts";
 import { specScope } from "../../base/spec-scope.ts";
@@ -10,6 +10,7 @@ import { importBundle } from "../../search/threads/import-bundle.ts";
 import { Spec } from "../../spec/define-spec.ts";
 import { ParameterError, SpecError } from "../../spec/errors.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
+import { describeThrown } from "../errors/describe-thrown.ts";
 import { placedError } from "../errors/error-data.ts";
 import { exitCodeOfError } from "../errors/exit-code.ts";
 import type { TlaFiles } from "../options/tla-files.ts";

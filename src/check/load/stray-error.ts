@@ -1,5 +1,6 @@
 /** Errors that a spec causes outside of the functions that dscheck calls. */
-import { describeThrown, EXIT, InternalError, UserError } from "../../base/errors.ts";
+import { EXIT, InternalError, UserError } from "../../base/errors.ts";
+import { describeThrown } from "../errors/describe-thrown.ts";
 import { placeInSpec } from "./bundle.ts";
 
 /** Converts an error thrown by a spec's timer or promise into a UserError. Returns other errors unchanged. */

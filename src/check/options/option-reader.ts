@@ -3,6 +3,7 @@
 import * as v from "valibot";
 import { commaList } from "../../base/comma-list.ts";
 import { wrongOption } from "../../base/errors.ts";
+import { wholeNumber } from "../../base/numbers.ts";
 import { defaultShare, hardMemoryLimitBytes, memoryLimitBytes, parseMemory } from "../../base/os/memory.ts";
 import { isFields } from "../../engine/step/pattern.ts";
 import type { TlaFiles } from "../../report/run-info.ts";
@@ -11,7 +12,6 @@ import type { SearchOptions } from "../../search/options.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { asAmount } from "../../spec/faults/amounts.ts";
 import { faultOfMessageFields } from "../../spec/front-end/guesses.ts";
-import { wholeNumber } from "../../spec/numbers.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import { type Expectation, OUTCOMES } from "../errors/exit-code.ts";
 import { type Caller, type GivenParameter, labelOf, type OptionName } from "./option-table.ts";

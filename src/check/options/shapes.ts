@@ -1,9 +1,9 @@
 /** The shapes of the values in options and in a configuration, as schemas of Valibot, with their error texts. */
 import * as v from "valibot";
 import { orElse } from "../../base/errors.ts";
+import { positiveNumber } from "../../base/numbers.ts";
 import { isFields } from "../../engine/step/pattern.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
-import { positiveNumber } from "../../spec/numbers.ts";
 import { containerMistake, withInherited } from "./inherited.ts";
 
 export type Shape<Value> = v.GenericSchema<unknown, Value>;

@@ -1,6 +1,6 @@
 /** The searches of one model without some of its shortcuts: each alone, all together, and in pairs. */
 
-import { describeThrown, oneLine, orElse } from "../../base/errors.ts";
+import { oneLine, orElse } from "../../base/errors.ts";
 import { listed } from "../../base/text/layout.ts";
 import {
   type JointShortcutTest,
@@ -14,6 +14,7 @@ import { AddressSpaceError } from "../../search/reserve.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import { SpecError } from "../../spec/errors.ts";
 import { withShortcutsOff } from "../../spec/shortcuts/switch.ts";
+import { describeThrown } from "../errors/describe-thrown.ts";
 import {
   type Claim,
   type Contradiction,

@@ -2,6 +2,7 @@
 
 import { setImmediate } from "node:timers/promises";
 import { EXIT, UserError, wrongOption } from "../../base/errors.ts";
+import { wholeNumber } from "../../base/numbers.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../base/os/interrupt.ts";
 import { displayPath } from "../../base/os/paths.ts";
 import { removeDirectory, temporaryDirectory } from "../../base/os/temporary-directory.ts";
@@ -27,7 +28,6 @@ import { policyFor, withNotes } from "../../check/notes/conclude.ts";
 import { LIMITED_REPORTS } from "../../check/options/option-table.ts";
 import { refuseTla } from "../../check/options/tla-files.ts";
 import { paintFor } from "../../report/text/style.ts";
-import { wholeNumber } from "../../spec/numbers.ts";
 import { SHORTCUTS_OFF } from "../../spec/shortcuts/switch.ts";
 import { behaviourDiffMarkdown, behaviourDiffText } from "./behaviour-diff-text.ts";
 import { type DeclaringSide, givenTexts, parameterChanges, sidesParameters } from "./diff-parameters.ts";

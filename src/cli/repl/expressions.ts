@@ -5,7 +5,7 @@
  */
 
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
-import { describeThrown } from "../../base/errors.ts";
+import { describeThrown } from "../../check/errors/describe-thrown.ts";
 import { withoutTypes } from "../../check/load/compile.ts";
 import { same } from "../../engine/identity/same.ts";
 import type { RunInfo } from "../../report/run-info.ts";

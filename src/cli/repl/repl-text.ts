@@ -5,6 +5,7 @@ import { columns, hang, hangProse, plural } from "../../base/text/layout.ts";
 import { logLine } from "../../base/text/printable.ts";
 import { type Itf, meaningOf, type TraceMessage, type ViolationKind } from "../../engine/step/trace.ts";
 import { scenarioOf } from "../../report/claim.ts";
+import type { FailureNow, ShownRun } from "../../report/formats/page-data.ts";
 import { format, formatMessage, MESSAGE_WORDS } from "../../report/itf.ts";
 import { useNotation } from "../../report/notation.ts";
 import {
@@ -16,12 +17,12 @@ import {
   violationLines,
   whyLines,
 } from "../../report/text/trace-text.ts";
-import type { FailureNow, ModelAnswer, Offer, StateAnswer } from "../../viewer/explore/api.ts";
+import type { Offer, StateAnswer } from "../../viewer/explore/api.ts";
 
 /** How many enabled steps are listed automatically. The command `steps` lists them all. */
 const LISTED_MAX = 24;
 
-export function replText(run: ModelAnswer["run"], { paint, width }: Pick<TextOptions, "paint" | "width">) {
+export function replText(run: ShownRun, { paint, width }: Pick<TextOptions, "paint" | "width">) {
   useNotation(run.declared);
   const options = { paint, width, fullStates: false };
   return { opening, lastStep, place, news, offerList, stepList, state, trace, result };

@@ -2,14 +2,10 @@
  * Traces and violations as plain data, which can cross threads and be printed. Values are in ITF's encoding (Apalache
  * ADR-015): #map, #set, #tup and plain numbers, with model values written as their names.
  */
+import type { Place } from "../../base/place.ts";
 import type { FaultKind } from "../../spec/faults/kinds.ts";
 
-/** A place in a source file; line and column count from 1. */
-export interface Place {
-  readonly file: string;
-  readonly line: number;
-  readonly column: number;
-}
+export type { Place };
 
 /** A call on the stack of an error. */
 export interface StackFrame extends Place {

@@ -3,10 +3,11 @@
  * that it has really sent. The answer comes from what the library did, never from a comparison with the spec's states.
  */
 
-import { describeThrown, EXIT, UserError, wrongOption } from "../../base/errors.ts";
+import { EXIT, UserError, wrongOption } from "../../base/errors.ts";
 import { shellWord } from "../../base/os/shell.ts";
 import { specScope } from "../../base/spec-scope.ts";
 import { readText } from "../../check/command-line/files.ts";
+import { describeThrown } from "../../check/errors/describe-thrown.ts";
 import { loadDefaultExport } from "../../check/load/load-spec.ts";
 import { specPath } from "../../check/load/spec-path.ts";
 import { runReplay } from "../../check/replay/run-replay.ts";

@@ -1,9 +1,9 @@
 /** The number and length of the walks, and the names of their files. Both threads use them. */
 
 import { wrongOption } from "../../base/errors.ts";
+import { wholeNumber } from "../../base/numbers.ts";
 import { show } from "../../check/options/shapes.ts";
 import { withSuffix } from "../../report/formats/file-suffix.ts";
-import { wholeNumber } from "../../spec/numbers.ts";
 
 /** These take a few seconds on a paper's Raft, and sixty steps suffice for several terms with commits. */
 export const DEFAULT_WALKS = { count: 300, depthMax: 60 } as const;

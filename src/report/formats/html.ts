@@ -7,8 +7,6 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { deflateRawSync } from "node:zlib";
 import { duration, plural } from "../../base/text/layout.ts";
-import { packSnapshot } from "../../viewer/app/pack.ts";
-import type { ShownTrace, Snapshot, Subject } from "../../viewer/app/source.ts";
 import { countFacts } from "../counts.ts";
 import { inNotation } from "../notation.ts";
 import { leadOf, outcomeWords } from "../outcome.ts";
@@ -17,6 +15,8 @@ import { tracesOf } from "../text/findings.ts";
 import { resizedInWords } from "../text/simulation-text.ts";
 import { outcomeOf, summaryOf } from "../text/summary.ts";
 import { headline } from "../text/trace-text.ts";
+import { packSnapshot } from "./packed-page-data.ts";
+import type { ShownTrace, Snapshot, Subject } from "./page-data.ts";
 import type { ReportInput } from "./report-input.ts";
 
 /** Returns a page with all counterexamples of a run, or with the verdict if there are none. */

@@ -2,7 +2,7 @@
  * Reads and writes the URL fragment of a report. `#v=1&s=12` is step 12 of the first trace. `&t=` embeds a trace, and
  * `&f=` names a report file that the user has opened.
  */
-import type { Opened } from "./source.ts";
+import type { Opened } from "../../report/formats/page-data.ts";
 
 export interface LinkTarget {
   /** Position in the list of traces, from 0. */

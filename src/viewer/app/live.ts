@@ -7,6 +7,7 @@ import { type Signal, signal } from "@preact/signals";
 import { addTo } from "../../base/maps.ts";
 import type { TraceStep } from "../../engine/step/trace.ts";
 import type { Change } from "../../report/changes.ts";
+import type { Snapshot } from "../../report/formats/page-data.ts";
 import { useNotation } from "../../report/notation.ts";
 import {
   type ErrorAnswer,
@@ -22,7 +23,6 @@ import {
   type StatusAnswer,
 } from "../explore/api.ts";
 import { changeText } from "./diagram/lanes.ts";
-import type { Snapshot } from "./source.ts";
 import { messageTexts } from "./words.ts";
 
 /** An error to show to the user, usually from the server. */

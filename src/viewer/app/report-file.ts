@@ -14,6 +14,7 @@ import type {
   ReportedStep,
   ReportedViolation,
 } from "../../report/formats/json.ts";
+import type { ShownTrace, Snapshot } from "../../report/formats/page-data.ts";
 import {
   format,
   listItems,
@@ -27,7 +28,6 @@ import { jsonMistake } from "../../report/json-mistake.ts";
 import { inNotation } from "../../report/notation.ts";
 import { leadOf } from "../../report/outcome.ts";
 import { earlierSummary } from "./earlier-summary.ts";
-import type { ShownTrace, Snapshot } from "./source.ts";
 
 /** The file cannot be shown. The message says in one line why, and what to do. */
 export class ReportFileError extends Error {}

@@ -5,9 +5,9 @@
 
 import { type Signal, signal } from "@preact/signals";
 import { decoded, EncodingError } from "../../base/text/decoded.ts";
-import { type PackedSnapshot, packSnapshot, unpackSnapshot } from "./pack.ts";
+import { type PackedSnapshot, packSnapshot, unpackSnapshot } from "../../report/formats/packed-page-data.ts";
+import type { Opened, Snapshot } from "../../report/formats/page-data.ts";
 import { ReportFileError, snapshotOfReport } from "./report-file.ts";
-import type { Opened, Snapshot } from "./source.ts";
 
 /** The maximum length of a trace in a link. Chat and mail programs truncate longer URLs. */
 const LINK_MAX = 60_000;

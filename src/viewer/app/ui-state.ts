@@ -5,13 +5,13 @@
 
 import { computed, type ReadonlySignal, type Signal, signal } from "@preact/signals";
 import type { TraceStep } from "../../engine/step/trace.ts";
+import type { ShownTrace, Snapshot } from "../../report/formats/page-data.ts";
 import { repeats } from "../../report/lasso.ts";
 import { useNotation } from "../../report/notation.ts";
 import { type Diagram, diagramOf, downRows, rowOf, shownSteps } from "./diagram/diagram.ts";
 import { linesOf } from "./diagram/lines.ts";
 import type { LinkTarget } from "./link.ts";
 import type { ReportSource } from "./report-source.ts";
-import type { ShownTrace, Snapshot } from "./source.ts";
 import type { Theme } from "./theme.ts";
 
 /** A trace with more steps than this opens with only its key steps shown. */

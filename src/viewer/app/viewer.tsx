@@ -1,8 +1,8 @@
 /** The entry point of a report page. Shows the run that is embedded in the page or in its URL. */
 
+import { unpackSnapshot } from "../../report/formats/packed-page-data.ts";
 import { outcomeWords } from "../../report/outcome.ts";
 import { followAddress } from "./follow-address.ts";
-import { unpackSnapshot } from "./pack.ts";
 import { start } from "./page/app.tsx";
 import { KEYS } from "./page/keys.ts";
 import { fromText, reportSource } from "./report-source.ts";

@@ -3,6 +3,7 @@
 import type { TraceMessage, TraceStep } from "../../engine/step/trace.ts";
 import { broadcasts, namesText } from "../../report/broadcasts.ts";
 import { changesBesideMessages, changesOf } from "../../report/changes.ts";
+import type { Subject } from "../../report/formats/page-data.ts";
 import { endText, formatMessage, MESSAGE_WORDS, recordFields } from "../../report/itf.ts";
 import { afterLast } from "../../report/lasso.ts";
 import { viewsFirst } from "../../report/library.ts";
@@ -10,7 +11,6 @@ import { networksIn } from "../../report/messages.ts";
 import { namesNetworks, notation } from "../../report/notation.ts";
 import type { Look } from "./diagram/diagram.ts";
 import { changeText } from "./diagram/lanes.ts";
-import type { Subject } from "./source.ts";
 import type { UiState } from "./ui-state.ts";
 
 const CHANGE_LENGTH_USUAL = 32;

@@ -5,18 +5,15 @@
 
 import type { TraceStep, Violation } from "../../engine/step/trace.ts";
 import type { Change } from "../../report/changes.ts";
+import type { FailureNow, ShownRun } from "../../report/formats/page-data.ts";
 import type { SummaryLine } from "../../report/outcome.ts";
-import type { RunInfo } from "../../report/run-info.ts";
 
 /** A path through the model, as 0-based indexes: which initial state, then which successor at each step. */
 export type Path = readonly number[];
 
 /** The response to `GET api/model`. */
 export interface ModelAnswer {
-  readonly run: Pick<
-    RunInfo,
-    "version" | "spec" | "file" | "parameters" | "command" | "declared" | "networks" | "budgets" | "meanings"
-  >;
+  readonly run: ShownRun;
   readonly status: StatusAnswer;
 }
 
@@ -55,11 +52,6 @@ export interface FoundTrace extends Pick<Violation, "kind" | "property" | "insta
   readonly title: string;
   readonly path: Path;
 }
-
-export type FailureNow = Pick<
-  Violation,
-  "kind" | "property" | "instance" | "message" | "explanation" | "reads" | "location"
->;
 
 /** A failure after the step with this number. */
 export interface EarlierFailure extends Pick<Violation, "kind" | "property" | "instance"> {

@@ -16,6 +16,7 @@ import type { ItfState, Place, StepChoice, TraceStep, ViolationKind } from "../.
 import { BLANK_STEP, writersOf } from "../../engine/step/trace.ts";
 import { actionStep, operationsOf, traceStep } from "../../engine/step/trace-step.ts";
 import { changesBesideMessages, changesOf } from "../../report/changes.ts";
+import type { FailureNow } from "../../report/formats/page-data.ts";
 import { format, formatMessage } from "../../report/itf.ts";
 import { headline } from "../../report/text/trace-text.ts";
 import { SpecError } from "../../spec/errors.ts";
@@ -23,7 +24,7 @@ import type { PropertyDefinition, SourceLocation } from "../../spec/model/defini
 import type { Model } from "../../spec/model/model.ts";
 import { noInitialState } from "../../spec/model/wording.ts";
 import type { StateView } from "../../spec/state/state.ts";
-import type { EarlierFailure, FailureNow, Offer, Path, StateAnswer } from "./api.ts";
+import type { EarlierFailure, Offer, Path, StateAnswer } from "./api.ts";
 import { MemoizingStepper } from "./memoizing-stepper.ts";
 
 /** The number of states whose successors are cached. Each takes about 10 KB in a model with five servers. */

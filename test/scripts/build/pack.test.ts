@@ -27,17 +27,17 @@ function loadedWith(name: string): string {
 }
 
 test("the packed loop keeps its constants as constants", () => {
-  expect(loadedWith("search/worker-thread.js").match(/^\w+(?= EFFECT_COUNTS =)/gm)).toEqual(["const"]);
+  expect(loadedWith("worker-thread.js").match(/^\w+(?= EFFECT_COUNTS =)/gm)).toEqual(["const"]);
 });
 
 test("the loop can be compiled again, with its stages", () => {
-  expect(loadedWith("search/worker-thread.js")).toMatch(/\$loader\.recompile\(\[createLoop,.*createStored/);
+  expect(loadedWith("worker-thread.js")).toMatch(/\$loader\.recompile\(\[createLoop,.*createStored/);
 });
 
 test("the thread that watches a search does not load Immutable.js", () => {
   expect(loadedWith("check/run/process-main.js")).toContain("function checkHere(");
   const loads = (name: string) => loadedWith(name).includes('packages.get("immutable/');
-  expect([loads("check/run/process-main.js"), loads("search/worker-thread.js")]).toEqual([false, true]);
+  expect([loads("check/run/process-main.js"), loads("worker-thread.js")]).toEqual([false, true]);
 });
 
 /** Runs a module in a new process, and returns the JSON value that it prints. */

@@ -2,6 +2,7 @@
 
 import { isDeepStrictEqual } from "node:util";
 import { EXIT, wrongOption } from "../../../base/errors.ts";
+import { wholeNumber } from "../../../base/numbers.ts";
 import { interruptible, stopHandlingInterrupts } from "../../../base/os/interrupt.ts";
 import { packageVersion } from "../../../base/os/version.ts";
 import { type VersionSource, type VersionThread, versionThread } from "../../../changes/diff/diff-version.ts";
@@ -22,7 +23,6 @@ import { OptionReader } from "../../../check/options/option-reader.ts";
 import { LIMITED_REPORTS } from "../../../check/options/option-table.ts";
 import { checkOptions, type RawOptions } from "../../../check/options/options.ts";
 import { paintFor } from "../../../report/text/style.ts";
-import { wholeNumber } from "../../../spec/numbers.ts";
 import { hasScenario } from "./given-scenario.ts";
 import { bugText, repairText, restOfRow, verdictText, withSizes } from "./repair-text.ts";
 

@@ -1,6 +1,7 @@
 /** Loads a spec and its event map, which maps log events to actions. Checks that spec, map and options fit together. */
 
-import { describeThrown, EXIT, UserError, wrongOption } from "../../../base/errors.ts";
+import { EXIT, UserError, wrongOption } from "../../../base/errors.ts";
+import { describeThrown } from "../../../check/errors/describe-thrown.ts";
 import { type Bundle, type BundleFile, openBundle } from "../../../check/load/bundle.ts";
 import { openSpec } from "../../../check/load/load-spec.ts";
 import { declaredInSource, sourcePlace } from "../../../check/load/source-map.ts";

@@ -4,8 +4,8 @@
  */
 
 import type { TraceStep } from "../../../engine/step/trace.ts";
+import type { Failure } from "../../../report/formats/page-data.ts";
 import type { MessageCopy } from "../../../report/messages.ts";
-import type { Failure } from "../source.ts";
 
 /** The number of steps of the causal chain to show, not counting faults. About this many rows fit on a screen. */
 const CHAIN_MAX = 12;

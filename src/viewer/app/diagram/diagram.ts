@@ -5,6 +5,7 @@
 
 import { groups } from "../../../base/maps.ts";
 import type { Itf, TraceStep } from "../../../engine/step/trace.ts";
+import type { ShownTrace, Subject } from "../../../report/formats/page-data.ts";
 import { mapEntries, recordFields, same, tupleItems } from "../../../report/itf.ts";
 import {
   followMessages,
@@ -14,7 +15,6 @@ import {
   nodesOf,
 } from "../../../report/messages.ts";
 import { entriesByNode } from "../../../report/node-table.ts";
-import type { ShownTrace, Subject } from "../source.ts";
 import { chainOf, mostRelevant } from "./chain.ts";
 import { type Lane, type Roles, rolesOf, sharedVariables } from "./lanes.ts";
 import { type MessageLabel, messageLabels } from "./message-labels.ts";

@@ -6,10 +6,10 @@
 import { cached } from "../../../base/maps.ts";
 import type { Itf, TraceStep } from "../../../engine/step/trace.ts";
 import { type Change, changesOf, isSetChange, itemTexts } from "../../../report/changes.ts";
+import type { Failure, Subject } from "../../../report/formats/page-data.ts";
 import { format, recordFields } from "../../../report/itf.ts";
 import { networksIn } from "../../../report/messages.ts";
 import { entriesByNode } from "../../../report/node-table.ts";
-import type { Failure, Subject } from "../source.ts";
 
 export interface Lane {
   readonly name: string;

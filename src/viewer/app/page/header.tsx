@@ -2,10 +2,10 @@
 
 import { type ComponentChildren, Fragment } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import type { Subject } from "../../../report/formats/page-data.ts";
 import { outcomeWords, TONES } from "../../../report/outcome.ts";
 import { addressOf } from "../link.ts";
 import type { ReportSource } from "../report-source.ts";
-import type { Subject } from "../source.ts";
 import type { Theme } from "../theme.ts";
 import type { UiState } from "../ui-state.ts";
 import { CopyButton } from "./copy-button.tsx";

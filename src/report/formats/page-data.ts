@@ -1,9 +1,22 @@
+/** The data that a page of the viewer shows. An HTML report embeds it, and the live page builds it from its server's answers. */
+
 import type { Cause, TraceStep, Violation } from "../../engine/step/trace.ts";
-import type { Outcome, SummaryLine } from "../../report/outcome.ts";
-import type { FailureNow, ModelAnswer } from "../explore/api.ts";
+import type { Outcome, SummaryLine } from "../outcome.ts";
+import type { RunInfo } from "../run-info.ts";
+
+/** What a page shows of the run itself. */
+export type ShownRun = Pick<
+  RunInfo,
+  "version" | "spec" | "file" | "parameters" | "command" | "declared" | "networks" | "budgets" | "meanings"
+>;
+
+export type FailureNow = Pick<
+  Violation,
+  "kind" | "property" | "instance" | "message" | "explanation" | "reads" | "location"
+>;
 
 /** The data of the page header: the spec that was checked, and the command that repeats the run. */
-export type Subject = ModelAnswer["run"] & {
+export type Subject = ShownRun & {
   /** Null unless the page shows a check or a replay. */
   readonly verdict: Outcome | null;
   /** The result and its limits. Absent on a live page, and in the links of 0.10.0 and earlier. */

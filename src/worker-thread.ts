@@ -2,44 +2,45 @@
  * The entry of a worker: loads the spec, runs the program of the search's kind and posts its results. The first worker
  * also reserves the shared memory, because the sizes depend on the loaded model.
  *
- * No other file of this layer imports `reduce` or `walks`.
+ * This file lies above all layers, because it chooses among the programs of `search`, `walks` and `reduce`. No file imports it:
+ * search/search.ts starts it by its URL.
  */
 
-import { specScope } from "../base/spec-scope.ts";
-import { off } from "../engine/ignore/ignore-off.ts";
-import { CapacityError } from "../engine/parts/capacity-error.ts";
-import { splitModel } from "../engine/split/split-model.ts";
-import { buffersOf, CONTROL, memoryOf, type SharedMemory } from "../engine/store/memory.ts";
-import { outerChanges } from "../sanitizer/outer-changes.ts";
-import { watchEnvironment } from "../sanitizer/patches/environment-reads.ts";
-import { mute } from "../sanitizer/patches/spec-console.ts";
-import { bundlePath, COPY } from "../spec/call-site.ts";
-import type { Spec } from "../spec/define-spec.ts";
-import { refuseAllEqualDefaults } from "../spec/equal-defaults.ts";
-import type { Model } from "../spec/model/model.ts";
-import type { WalkerResults } from "../spec/model/ordered.ts";
-import { listenToNotes } from "../spec/notes.ts";
-import { copyingTypes } from "../spec/values/record-types.ts";
-import type { WalkBatch } from "../walks/batch.ts";
-import type { Halt } from "./attempt/outcome.ts";
-import { beginSpecThread } from "./begin-spec-thread.ts";
-import { openCheckpoint } from "./checkpoint/checkpoint-file.ts";
-import type { Reporter, WorkerSetup } from "./context.ts";
-import { DirectoryStorage } from "./disk/directory-storage.ts";
-import { failureOf } from "./failure-of.ts";
-import { holding } from "./memory/reserved.ts";
-import { methodOn } from "./methods/method-on-model.ts";
-import { hasTrait, kindOf, type WalkBatchKind } from "./methods/search-kind.ts";
-import type { LoadedSpec } from "./options.ts";
-import { orderOf } from "./ordered/ordered-program.ts";
-import { prepareWalker, type WalkLink } from "./ordered/walk-program.ts";
-import { splitsOf } from "./plan/plan.ts";
-import { reserve } from "./reserve.ts";
-import { asSpecCall, declarationName } from "./spec-calls.ts";
-import { importBundle } from "./threads/import-bundle.ts";
-import type { JobPort } from "./threads/protocol.ts";
-import { memoryNeeds, WorkerProgram } from "./worker.ts";
-import type { Prepared, WorkerData, WorkerMessage } from "./worker-messages.ts";
+import { specScope } from "./base/spec-scope.ts";
+import { off } from "./engine/ignore/ignore-off.ts";
+import { CapacityError } from "./engine/parts/capacity-error.ts";
+import { splitModel } from "./engine/split/split-model.ts";
+import { buffersOf, CONTROL, memoryOf, type SharedMemory } from "./engine/store/memory.ts";
+import { outerChanges } from "./sanitizer/outer-changes.ts";
+import { watchEnvironment } from "./sanitizer/patches/environment-reads.ts";
+import { mute } from "./sanitizer/patches/spec-console.ts";
+import type { Halt } from "./search/attempt/outcome.ts";
+import { beginSpecThread } from "./search/begin-spec-thread.ts";
+import { openCheckpoint } from "./search/checkpoint/checkpoint-file.ts";
+import type { Reporter, WorkerSetup } from "./search/context.ts";
+import { DirectoryStorage } from "./search/disk/directory-storage.ts";
+import { failureOf } from "./search/failure-of.ts";
+import { holding } from "./search/memory/reserved.ts";
+import { methodOn } from "./search/methods/method-on-model.ts";
+import { hasTrait, kindOf, type WalkBatchKind } from "./search/methods/search-kind.ts";
+import type { LoadedSpec } from "./search/options.ts";
+import { orderOf } from "./search/ordered/ordered-program.ts";
+import { prepareWalker, type WalkLink } from "./search/ordered/walk-program.ts";
+import { splitsOf } from "./search/plan/plan.ts";
+import { reserve } from "./search/reserve.ts";
+import { asSpecCall, declarationName } from "./search/spec-calls.ts";
+import { importBundle } from "./search/threads/import-bundle.ts";
+import type { JobPort } from "./search/threads/protocol.ts";
+import { memoryNeeds, WorkerProgram } from "./search/worker.ts";
+import type { Prepared, WorkerData, WorkerMessage } from "./search/worker-messages.ts";
+import { bundlePath, COPY } from "./spec/call-site.ts";
+import type { Spec } from "./spec/define-spec.ts";
+import { refuseAllEqualDefaults } from "./spec/equal-defaults.ts";
+import type { Model } from "./spec/model/model.ts";
+import type { WalkerResults } from "./spec/model/ordered.ts";
+import { listenToNotes } from "./spec/notes.ts";
+import { copyingTypes } from "./spec/values/record-types.ts";
+import type { WalkBatch } from "./walks/batch.ts";
 
 /** The cross-check is too short for more workers, because each runs its own copy of the spec without a warm-up. */
 const CROSS_CHECKERS_MAX = 4;
@@ -227,13 +228,13 @@ class WorkerJob {
         return this.#runProgram(begun, (program) => program.run());
       case "reduced":
         if (this.#setup.worker > 0) return this.#testForReduced(begun);
-        return this.#runAlone(begun, (await import("../reduce/program.ts")).ReducedProgram);
+        return this.#runAlone(begun, (await import("./reduce/program.ts")).ReducedProgram);
       case "paths":
         return this.#solveCases(begun);
       case "refuting":
-        return this.#runAlone(begun, (await import("../reduce/refute/program.ts")).RefutingProgram);
+        return this.#runAlone(begun, (await import("./reduce/refute/program.ts")).RefutingProgram);
       case "guided": {
-        const { followGuide } = await import("../walks/guide.ts");
+        const { followGuide } = await import("./walks/guide.ts");
         const { hashes, violation } = followGuide(this.#model!, kind, this.#setup.options);
         if (violation !== null) this.#port.post({ type: "stuck", violation });
         return this.#runProgram(begun, (program) => program.run(), hashes);
@@ -280,7 +281,7 @@ class WorkerJob {
   }
 
   async #solveCases(begun: Begun): Promise<void> {
-    const { PathsProgram } = await import("../reduce/paths/program.ts");
+    const { PathsProgram } = await import("./reduce/paths/program.ts");
     // Pairs with the load in search.ts. If the main thread has missed this, the search is over, and no case is left.
     if (this.#setup.worker > 0) Atomics.add(begun.memory.control, CONTROL.joined, 1);
     this.#runAlone(begun, PathsProgram);
@@ -288,7 +289,7 @@ class WorkerJob {
 
   async #testForReduced({ memory }: Begun): Promise<void> {
     const { options, worker } = this.#setup;
-    const { testSentCases } = await import("../reduce/rounds/apart/second-worker.ts");
+    const { testSentCases } = await import("./reduce/rounds/apart/second-worker.ts");
     // Pairs with the load in search.ts. If the main thread has missed this, the search is over, and sends no case.
     Atomics.add(memory.control, CONTROL.joined, 1);
     testSentCases(this.#model!, options, memory.control);
@@ -309,7 +310,7 @@ class WorkerJob {
     { batch, keepsIgnored }: WalkBatchKind,
   ): Promise<void> {
     const { options, worker } = this.#setup;
-    const { walkBatch } = await import("../walks/walker.ts");
+    const { walkBatch } = await import("./walks/walker.ts");
     const { default: spec } = (await importBundle(moduleUrl)) as { default: Spec };
     const given = { parameters, model: this.#model! };
     // Pairs with the load in search.ts. If the main thread has missed this, the batch is closed, and no walk follows.

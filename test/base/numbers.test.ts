@@ -1,7 +1,7 @@
 /** Numbers as people write them, and texts that are none. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { positiveNumber, wholeNumber } from "../../src/spec/numbers.ts";
+import { positiveNumber, wholeNumber } from "../../src/base/numbers.ts";
 
 const SEED = { seed: 7, numRuns: 500 };
 

@@ -8,9 +8,9 @@
 
 import { addTo, cached } from "../../base/maps.ts";
 import type { Itf, ItfState, TraceMessage, TraceStep } from "../../engine/step/trace.ts";
-import { MESSAGE_WORDS, mapEntries } from "../../report/itf.ts";
 import type { BoundResult } from "../../search/result.ts";
-import type { ShownTrace, Snapshot, Subject } from "./source.ts";
+import { MESSAGE_WORDS, mapEntries } from "../itf.ts";
+import type { ShownTrace, Snapshot, Subject } from "./page-data.ts";
 
 export interface PackedSnapshot {
   readonly format: 1;
