@@ -1,4 +1,4 @@
-/** Generates Markdown tables for docs/protocols/SPECS.md and specs/README.md. */
+/** Generates Markdown tables for docs/protocols/SPECS.md and specs/INDEX.md. */
 
 import patterns from "../../specs/patterns/index.ts";
 
