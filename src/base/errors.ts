@@ -1,4 +1,9 @@
-/** Errors that end a command. Each has a one-line message and an exit code from docs/commands/CLI.md. */
+/**
+ * Errors that end a command. Each has a one-line message and an exit code from docs/commands/CLI.md.
+ *
+ * Start here to read `src/base`, which has what any program needs: errors, files, the operating system and text. This folder
+ * may not know how a spec is declared or searched.
+ */
 
 import type { Place } from "./place.ts";
 import { logLine } from "./text/printable.ts";

@@ -2,6 +2,9 @@
  * The entry point of `dscheck`: parses the arguments, runs a command and exits with its code. Only the report goes to
  * standard output; errors and progress go to standard error. Modules are imported lazily, because loading them all
  * takes longer than checking a small model.
+ *
+ * Start here to read `src/cli`, which has the commands. They read arguments, call a lower folder, and print. This folder may
+ * not know how a search works.
  */
 
 import { EXIT, InternalError, writeInternalError, wrongOption } from "../base/errors.ts";

@@ -1,6 +1,9 @@
 /**
  * Connects the parts, checks, transitions and findings of a model over one shared memory. Each worker or cluster
  * process has one Engine. The search, not the Engine, decides which states to expand and when tables grow.
+ *
+ * Start here to read `src/engine`, which turns a model into integers and cached transitions. The code in step/ takes single
+ * steps without caches. This folder may not know the audit, files, or the order of a search.
  */
 
 import type { Model } from "../spec/model/model.ts";

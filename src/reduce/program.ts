@@ -3,6 +3,9 @@
  * are products of sets of local states. docs/internals/sets-of-states.md has the method and why it is sound.
  *
  * It checks no deadlock and no temporal property, and has no cross-check.
+ *
+ * Start here to read `src/reduce`, which has the searches of `--reduce`: by sets of states, by rounds and by paths. This folder
+ * may not know options, reports, or the other attempts of a check.
  */
 
 import { ObjectionError, objectionIn, withSpecError } from "../engine/objections/objection-error.ts";

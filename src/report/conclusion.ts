@@ -2,6 +2,9 @@
  * The claim of a check. All formats, the exit code, `--expect` and `ci` take that from `conclusionOf`, which is a pure
  * function of the last search and its settings. Read `judged`, `verdictOf` and then `kindOf`; the first match decides.
  * A doubt changes the kind of a pass, but not its verdict.
+ *
+ * Start here to read `src/report`, which decides what a result claims, and writes it as text and in other formats. This folder
+ * may not know a model or a running search. It sees results and traces only as data.
  */
 
 import { isOfProperty, type Violation, type ViolationKind } from "../engine/step/trace.ts";

@@ -1,6 +1,9 @@
 /**
  * A search on Spark, with the same arguments and result as a search in threads. The cluster stores the states. The spec
  * is evaluated on the cluster, and in one local coordinator thread.
+ *
+ * Start here to read `src/spark`, which runs the breadth-first search on a cluster. This folder may not know the gate or the
+ * commands.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";

@@ -1,4 +1,9 @@
-/** A spec: a name, parameters, assumptions over them, and the function that declares the model. */
+/**
+ * A spec: a name, parameters, assumptions over them, and the function that declares the model.
+ *
+ * Start here to read `src/spec`, which is the language that an author imports. model/model.ts has its methods. This folder may
+ * not know how states are stored or searched.
+ */
 
 import { callSite, type SourceLocation } from "./call-site.ts";
 import type { SpecCheck } from "./checks.ts";

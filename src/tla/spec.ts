@@ -1,4 +1,8 @@
-/** Builds a Spec from TLA+ modules and a configuration. Only the bundle of a `.tla` file imports this module. */
+/**
+ * Builds a Spec from TLA+ modules and a configuration. Only the bundle of a `.tla` file imports this module.
+ *
+ * Start here to read `src/tla`, which compiles TLA+ to a model of `spec`. This folder may not know the engine or a search.
+ */
 
 import "../sanitizer/patches/index.ts";
 import { specScope } from "../base/spec-scope.ts";

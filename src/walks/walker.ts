@@ -6,6 +6,9 @@
  * failure even if this thread is terminated.
  *
  * In a continuing batch every failure counts. The worker shrinks it, tells the other workers its cause, and walks on.
+ *
+ * Start here to read `src/walks`, which has the random walks and the bug finder of `--simulate`, as a worker runs them. This
+ * folder may not know `reduce`, or how the main thread schedules the batches.
  */
 import { STOP } from "../engine/stop.ts";
 import { CONTROL, STATS, statsOf } from "../engine/store/memory.ts";

@@ -13,7 +13,7 @@ const OTHER_SUBJECTS = {
   nightly: "the checks that take hours",
   project: "the architecture, the package, the workflows and the scripts in .ci",
   schemas: "the JSON schemas in docs/schemas",
-  scripts: "the commands in scripts",
+  scripts: "the build and the other commands in scripts",
   specs: "the packaged specs",
   support: "the helpers that all tests share",
   systems: "the drivers in examples, on their real libraries",

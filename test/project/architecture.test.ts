@@ -43,6 +43,8 @@ function filesUnder(path: string): string[] {
 }
 
 const read = (file: string): string => readFileSync(join(ROOT, file), "utf8");
+/** Returns the first comment of a file, in one line. */
+const headerOf = (file: string): string => read(file).split("*/", 1)[0].replaceAll("\n *", "");
 const isTypeScript = (file: string): boolean => /\.tsx?$/.test(file);
 
 const sources = filesUnder("src").filter(isTypeScript);
@@ -218,6 +220,16 @@ describe("layers", () => {
     const folders = readdirSync(join(ROOT, "src")).filter((name) => !isTypeScript(name));
     expect(folders.sort()).toEqual(LAYERS.toSorted());
     expect(LAYERS.length).toBeLessThanOrEqual(15);
+  });
+
+  test("ARCHITECTURE.md lists the layers in their order, each with its one entry file", () => {
+    const listed = read("ARCHITECTURE.md").match(/(?<=\]\()src\/[^)]+(?=\) \|$)/gm)!;
+    const entries = LAYERS.flatMap((layer) => {
+      const header = new RegExp(`Start here to read \`src/${layer}\`, which .+ This folder may not know `);
+      return sources.filter((file) => file.startsWith(`src/${layer}/`) && header.test(headerOf(file)));
+    });
+    expect(entries.map(heightOf)).toEqual([...LAYERS.keys()]);
+    expect(listed.toReversed()).toEqual(entries);
   });
 
   test("no file imports a higher layer, not even for types or through import()", () => {

@@ -3,6 +3,9 @@
  *
  * A check with a gap (coverage/gaps.ts) waits for its result until another check closes the gap, or none is left that
  * could. That result does not depend on which checks are selected: a skipped check runs too if a gap needs it.
+ *
+ * Start here to read `src/changes`, which judges a change of a spec: `dscheck ci` (gate/), `diff` and `mutate`. This folder may
+ * not know the commands that print its results.
  */
 
 import { FAILING_GAPS } from "./coverage/coverage.ts";

@@ -1,6 +1,9 @@
 /**
  * Runs one check, from options to report, with worker threads of this process. All of the spec's code, including its
  * top level, runs in the workers, so that this thread can terminate it.
+ *
+ * Start here to read `src/check`, which runs one check, from options to exit code. This folder may not know its caller, such as
+ * a command, the gate or a test.
  */
 
 import { EXIT } from "../../base/errors.ts";

@@ -1,6 +1,9 @@
 /**
  * Implements `m.implementation`. A node's value in the state is the driver's view, plus a hidden field that names the
  * node's state in the NodeGraph. A step reads only that node and one message, so the engine memoizes it like any other.
+ *
+ * Start here to read `src/real-code`, which connects real code to a spec: a library's steps (driver/), a trace on a library
+ * (replay/), logs (conform/) and tests from traces (trace-tests/). This folder may not know the gate or the commands.
  */
 
 import { readFileSync } from "node:fs";

@@ -1,4 +1,9 @@
-/** Parses a bundle once and applies every rule to it. Runs in the bundling thread; workers only get the result. */
+/**
+ * Parses a bundle once and applies every rule to it. Runs in the bundling thread; workers only get the result.
+ *
+ * Start here to read `src/sanitizer`, which finds mistakes in a spec: by lint, by hooks in the linted code, and by repeating
+ * evaluations (audit/audit.ts). This folder may not know which search runs.
+ */
 
 import type { Point, SourceFacts } from "../../spec/source-facts.ts";
 import { selfContained } from "../reuse/self-contained.ts";

@@ -1,4 +1,9 @@
-/** The entry point of a report page. Shows the run that is embedded in the page or in its URL. */
+/**
+ * The entry point of a report page. Shows the run that is embedded in the page or in its URL.
+ *
+ * Start here to read `src/viewer`, which shows a trace in a browser (app/), and serves the steps of `dscheck explore`
+ * (explore/). This folder may not know how a spec is loaded. The code in app/ sees only data.
+ */
 
 import { unpackSnapshot } from "../../report/formats/packed-page-data.ts";
 import { outcomeWords } from "../../report/outcome.ts";
