@@ -203,5 +203,11 @@ export function createEntries(
     }
   }
 
-  return { found: own.found, stride, ends: own.ends, find, refresh: () => refresh(groups.all) };
+  return {
+    found: own.found,
+    stride,
+    ends: own.ends,
+    find,
+    refresh: () => refresh(groups.all, transitions.entries.version),
+  };
 }

@@ -2,8 +2,8 @@
  * A worker's cache in front of the shared cached transitions ("entries"). Its key is the bits of a packed state that an
  * action group reads. Neighbouring states share most parts, so most look-ups hit here and need no shared key or index.
  *
- * Entries, groups and the layout change only at barriers. Each cache slot holds the tag of its group. At a barrier each
- * group gets a new tag, which invalidates the old cache slots.
+ * Entries, groups and the layout change only at barriers. Each cache slot holds the tag of its group. After such a
+ * change each group gets a new tag, which invalidates the old cache slots.
  */
 import type { StateTable } from "../state-table.ts";
 import type { ActionGroup } from "../transitions/action-groups.ts";
@@ -21,7 +21,8 @@ const KEY_WORDS = 4;
 const SLOT_WORDS = 6;
 
 export interface RecentEntries {
-  readonly refresh: (groups: readonly ActionGroup[]) => void;
+  /** Call it after a barrier. `version` is that of the EntryTable. */
+  readonly refresh: (groups: readonly ActionGroup[], version: number) => void;
   readonly isCached: (ordinal: number) => boolean;
   /**
    * Looks up a group for some states, and appends each hit that has effects to `found`. Bit n of `states` stands for the
@@ -44,9 +45,12 @@ export function createRecentEntries(
   const words = fixedWords(KEY_WORDS * groupsMax);
   const masks = fixedWords(KEY_WORDS * groupsMax);
   let described: readonly ActionGroup[] = [];
+  let cachedVersion = -1;
   let lastTag = 0;
 
-  function refresh(groups: readonly ActionGroup[]): void {
+  function refresh(groups: readonly ActionGroup[], version: number): void {
+    if (groups === described && version === cachedVersion) return;
+    cachedVersion = version;
     // Comparing the arrays also detects a new bit layout, because that always creates a new array of groups.
     if (groups !== described) for (const group of groups) tags[group.ordinal] = Number(describe(group));
     described = groups;

@@ -4,8 +4,8 @@ import { headerOf, SCRATCH_WORDS, type SharedMemory } from "../store/memory.ts";
 import type { ActionGroup } from "./action-groups.ts";
 import { ENTRY_EFFECTS, ENTRY_GROUP, ENTRY_KEY, finish, mix } from "./entry-layout.ts";
 
-/** Header offsets. `top` is the number of words used, and `needsResizing` is 0 or 1. */
-const HEADER = { top: 0, slots: 1, entries: 2, needsResizing: 3 } as const;
+/** Header offsets. `top` is the number of words used, `needsResizing` is 0 or 1, and `version` counts the resets. */
+const HEADER = { top: 0, slots: 1, entries: 2, needsResizing: 3, version: 4 } as const;
 
 /** Returned in place of a position: the entry does not fit until the next barrier has emptied the table. */
 export const NO_ROOM = -1;
@@ -33,6 +33,11 @@ export class EntryTable {
     return this.#header[HEADER.needsResizing] === 1;
   }
 
+  /** Changes whenever the table is emptied. Until then, an entry keeps its position. */
+  get version(): number {
+    return this.#header[HEADER.version];
+  }
+
   /** Empties the table. Runs in the serial section. */
   reset(slots = this.slots || 2 ** 14): void {
     const { effectIndex } = this.#memory;
@@ -41,6 +46,7 @@ export class EntryTable {
     this.#header[HEADER.entries] = 0;
     this.#header[HEADER.top] = this.#arenaBase;
     this.#header[HEADER.needsResizing] = 0;
+    this.#header[HEADER.version]++;
   }
 
   /** Gives up the rest of this worker's allocation. Called after a barrier. */
