@@ -15,7 +15,7 @@ import type { PartStore } from "./parts/part-store.ts";
 import type { Check } from "./properties/check.ts";
 import type { Checks } from "./properties/checks.ts";
 import { StateTable } from "./state-table.ts";
-import { CONTROL, type SharedMemory } from "./store/memory.ts";
+import { CONTROL, type SharedMemory, workerCountOf } from "./store/memory.ts";
 import { Canonicalizer } from "./symmetry/canonicalizer.ts";
 import { ACTION_MASK, FAULT_FLAG } from "./transitions/entry-layout.ts";
 import type { Transitions } from "./transitions/transitions.ts";
@@ -25,6 +25,15 @@ const NONE = -(2 ** 31);
 
 /** In a narrow range, each worker gets about this many blocks, so that the workers finish at nearly the same time. */
 const BLOCKS_PER_WORKER = 32;
+
+/**
+ * A worker claims up to this many consecutive ids, of states to expand or to store. Neighbouring states have many
+ * successors in common, and only a worker that expands both finds these in its own caches.
+ */
+export const CLAIM_MAX = 2048;
+
+/** A worker claims at most this fraction of its share of the unclaimed states, so that no worker ends long after the others. */
+const CLAIM_SHARE = 1 / 4;
 
 function blockSizeFor(span: number, workers: number): number {
   if (workers === 1) return BLOCK_SIZE;
@@ -43,6 +52,8 @@ export interface Pass extends LoopEvents {
   readonly wants?: (state: number, isKnown: boolean) => boolean;
   /** Returns an extra state to expand once the range is used up, such as one skipped earlier; -1 if there is none. */
   readonly next?: () => number;
+  /** Called before each block. The pass may append accepted states, as ~state, to those that are expanded `first`. */
+  readonly beforeBlock?: (first: number[]) => void;
   /** Called when a constraint excludes a successor or throws. `found`: the FOUND bits. */
   readonly onExcluded?: (check: Check, found: number) => void;
   /** Whether the pass needs a barrier. */
@@ -137,15 +148,16 @@ export class StateSpace {
   run(pass: Pass): void {
     const { control } = this.#memory;
     const span = control[CONTROL.levelEnd] - control[CONTROL.levelStart];
-    const chunk = Math.max(1, Math.min(256, Math.floor(span / (64 * 8))));
     const blockSize = blockSizeFor(span, 1 + control[CONTROL.joined]);
-    const again = this.deferred.splice(0);
+    // This is a stack. Reversing keeps the states in their order, and so keeps neighbours together.
+    const again = this.deferred.splice(0).reverse();
     this.#at = this.#end = 0;
     for (;;) {
       const first = this.#batch.parentCount;
       let taken = 0;
+      pass.beforeBlock?.(again);
       for (; taken < blockSize; taken++) {
-        const state = again.length > 0 ? again.pop()! : this.#next(chunk);
+        const state = again.length > 0 ? again.pop()! : this.#next();
         if (state !== NONE) {
           this.#prepare(state, pass);
           continue;
@@ -157,7 +169,7 @@ export class StateSpace {
       // Do not return while the batch has parents, because processing them may make `pass.next` return more states.
       if (taken === 0 && this.#batch.parentCount === 0) return;
       if (!this.#expandBlock(pass, first, taken < blockSize)) continue;
-      for (const state of again) this.deferred.push(state);
+      for (const state of again.reverse()) this.deferred.push(state);
       for (; this.#at < this.#end; this.#at++) this.deferred.push(this.#at);
       for (let other = pass.next?.() ?? -1; other >= 0; other = pass.next?.() ?? -1)
         this.deferred.push(~other);
@@ -166,11 +178,13 @@ export class StateSpace {
   }
 
   /** Returns the next state of the range, or NONE. */
-  #next(chunk: number): number {
+  #next(): number {
     if (this.#at < this.#end) return this.#at++;
     const { control } = this.#memory;
     const end = control[CONTROL.levelEnd];
-    if (control[CONTROL.levelNext] < end) {
+    const left = end - control[CONTROL.levelNext];
+    if (left > 0) {
+      const chunk = Math.min(CLAIM_MAX, Math.ceil((left * CLAIM_SHARE) / workerCountOf(this.#memory)));
       this.#at = Atomics.add(control, CONTROL.levelNext, chunk);
       this.#end = Math.min(end, this.#at + chunk);
       if (this.#at < this.#end) return this.#at++;

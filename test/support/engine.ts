@@ -76,6 +76,7 @@ function smallMemory(isOnDisk: boolean): SharedMemory {
     tableWords: 1,
     rootWords: 0,
     nodeWords: NODE_WORDS_MAX,
+    requestWords: 0,
     fileWords: isOnDisk ? StateFiles.words(LOCATIONS_MAX) : 0,
     groupWords: isOnDisk ? PARTITIONS + 1 : 0,
   });

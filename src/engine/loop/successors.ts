@@ -56,6 +56,8 @@ export interface LoopEvents {
    * another one. `generated` and `enabled` still count them.
    */
   readonly skipsStuttering?: boolean;
+  /** If set, the loop calls no action. It does not expand a state that would need one, and appends its slot here. */
+  readonly unevaluated?: number[] | null;
   /**
    * Called for a state whose steps, if it has any, are all faults or change nothing. `boundsHit` is a bit mask of the
    * bounds and budgets that blocked steps.
@@ -122,8 +124,13 @@ export function createSuccessors(
     const { effects, enabledAt } = own;
     const { wordCount, valueCount } = table;
     const skipsStuttering = events.skipsStuttering === true;
+    const unevaluated = events.unevaluated ?? null;
     for (let n = 0; n < size; n++) {
       const slot = firstSlot + n;
+      if (unevaluated !== null && !isEvaluated(n)) {
+        unevaluated.push(slot);
+        continue;
+      }
       const from = Math.imul(slot, valueCount);
       const first = batch.count;
       let k = first;
@@ -201,6 +208,15 @@ export function createSuccessors(
       if ((met & MET_ERROR) !== 0 || hasProgress(first, from)) continue;
       events.onStuck?.(slot, idsOf(n), met === 0 ? stepsFrom(first) : "stuttering", short);
     }
+  }
+
+  /** Whether each transition of state `n` is cached, or can be built from memoized evaluations. */
+  function isEvaluated(n: number): boolean {
+    const { found, stride, ends } = entries;
+    for (let next = Math.imul(n, stride), end = ends[n]; next < end; next += 2)
+      if (found[next] < 0 && !transitions.areMemoized(groups.all[~found[next]].instances, idsOf(n)))
+        return false;
+    return true;
   }
 
   /** Defers the batch until after a barrier, where StateSpace.refresh creates a larger loop. */

@@ -27,6 +27,8 @@ export type CheckAnswer = true | false | Error;
 /** The result bits of `evaluate`. */
 export const FOUND = { false: 1, error: 2 } as const;
 
+export const NOT_MEMOIZED = -1;
+
 function bitsOfAnswer(answer: CheckAnswer): number {
   return answer === true ? 0 : answer === false ? FOUND.false : FOUND.error;
 }
@@ -205,6 +207,12 @@ export class Checks {
 
   evaluateInstance(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): number {
     return bitsOfAnswer(this.#answer(check, instance, before, after));
+  }
+
+  /** Like `evaluateInstance`, but returns NOT_MEMOIZED instead of calling the check. */
+  lookUpInstance(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): number {
+    const known = this.#known(this.#rootOf(check, instance, before, after), before, after);
+    return known === null ? NOT_MEMOIZED : bitsOfAnswer(known);
   }
 
   /** Returns true if any instance holds. Otherwise returns an error if an instance threw, else false. */

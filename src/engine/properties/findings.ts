@@ -15,7 +15,7 @@ import { FULL, type Full, STOP } from "../stop.ts";
 import { CONTROL, type SharedMemory } from "../store/memory.ts";
 import type { NamedWords } from "../store/savepoint.ts";
 import type { Check, CheckInstance } from "./check.ts";
-import { Checks, FOUND } from "./checks.ts";
+import { Checks, FOUND, NOT_MEMOIZED } from "./checks.ts";
 
 /** "vacuous" means that the left side of a `leadsTo` was never true. */
 export type TemporalDecision = "holds" | "vacuous" | "violated" | "undecided";
@@ -38,7 +38,17 @@ export interface LabelSource {
   between(action: number, from: Int32Array, to: Int32Array): readonly StepLabel[];
 }
 
+/** Asks another worker to call `checkInstances` for one instance, within this level. Returns false if none will. */
+export type Delegate = (
+  check: Check,
+  instance: CheckInstance,
+  before: Int32Array,
+  after: Int32Array,
+) => boolean;
+
 export class Findings {
+  /** If set, `checkInstances` passes it the instances whose answers are not memoized. */
+  delegate: Delegate | null = null;
   readonly #labels: LabelSource;
   readonly #model: Model;
   readonly #checks: Checks;
@@ -139,7 +149,7 @@ export class Findings {
   }
 
   /**
-   * Evaluates instances of a check on a step, or on a state if `before === after`. Returns whether all of them hold;
+   * Evaluates instances of a check on a step, or on a state if `before === after`. Returns whether all are known to hold;
    * for a reachability property, whether none is reached.
    */
   checkInstances(
@@ -150,7 +160,11 @@ export class Findings {
   ): boolean {
     let isFine = true;
     for (const instance of instances) {
-      const found = this.#checks.evaluateInstance(check, instance, before, after);
+      const found = this.#evaluateOrDelegate(check, instance, before, after);
+      if (found === NOT_MEMOIZED) {
+        isFine = false;
+        continue;
+      }
       if (check.kind === "reachable") {
         if (found === FOUND.false) continue;
         isFine = false;
@@ -164,6 +178,14 @@ export class Findings {
       else this.noteFound(check, found);
     }
     return isFine;
+  }
+
+  #evaluateOrDelegate(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): number {
+    if (this.delegate !== null) {
+      const found = this.#checks.lookUpInstance(check, instance, before, after);
+      if (found !== NOT_MEMOIZED || this.delegate(check, instance, before, after)) return found;
+    }
+    return this.#checks.evaluateInstance(check, instance, before, after);
   }
 
   /** Evaluates all checks on an initial state. Returns whether it is within the constraints. */

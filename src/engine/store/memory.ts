@@ -96,6 +96,11 @@ export function statsOf({ stats, statsStride }: SharedMemory, worker: number): F
   return stats.subarray(worker * statsStride, (worker + 1) * statsStride);
 }
 
+/** Returns the number of workers for which the memory has room. */
+export function workerCountOf({ stats, statsStride }: SharedMemory): number {
+  return stats.length / statsStride;
+}
+
 /** Returns the sum of one counter of STATS over all workers. */
 export function total({ stats, statsStride }: SharedMemory, at: number): number {
   let sum = 0;
@@ -143,6 +148,8 @@ export interface SharedMemory {
   readonly audited: Int32Array;
   /** For each worker: the number of states that it has deferred until after the barrier, then their ids. */
   readonly deferred: Int32Array;
+  /** For each worker: the queues of its requests for evaluations; see search/bfs/roles.ts. */
+  readonly requests: Int32Array;
   /** The in-memory savepoint; see savepoint.ts. */
   readonly saved: Int32Array;
 }
@@ -152,10 +159,10 @@ const LEVELS_MAX = 2 ** 20;
 /** Each worker has this many words at the start of `effects`, for transitions that are not cached. */
 export const SCRATCH_WORDS = 2 ** 18;
 export const AUDITED_SLOTS = 2 ** 20;
-/** Capacity of one worker's list of deferred states. A worker defers at most one batch plus its claimed ids. */
-export const DEFERRED_WORDS = 2048;
+/** Capacity of one worker's list of deferred states. A worker defers one batch, its claimed ids and its queued states. */
+export const DEFERRED_WORDS = 8192;
 /** Room in a savepoint for the deferred states of all workers. It suffices unless there are very many workers. */
-const DEFERRED_MAX = 2 ** 16;
+const DEFERRED_MAX = 2 ** 19;
 export const PART_CHUNK = 1024;
 export const PART_CHUNKS_MAX = 65_536;
 
@@ -199,6 +206,8 @@ export interface MemoryNeeds {
   readonly rootWords: number;
   /** Words of `nodes` for each state. */
   readonly nodeWords: number;
+  /** Words of `requests` for each worker. */
+  readonly requestWords: number;
   /** Words for `files` and for `groupStarts`; 0 if all states stay in memory. */
   readonly fileWords: number;
   readonly groupWords: number;
@@ -215,11 +224,8 @@ const SHARES = {
 } as const;
 
 /** Reserves the regions for a search that may use `bytesMax` bytes in all. */
-export function reserveMemory(
-  bytesMax: number,
-  workers: number,
-  { statsPerWorker, stateVariables, tableWords, rootWords, nodeWords, fileWords, groupWords }: MemoryNeeds,
-): SharedMemory {
+export function reserveMemory(bytesMax: number, workers: number, needs: MemoryNeeds): SharedMemory {
+  const { statsPerWorker, stateVariables, tableWords, rootWords, nodeWords, fileWords, groupWords } = needs;
   const shares = SHARES[fileWords === 0 ? "inMemory" : "onDisk"];
   const part = (share: number, cap: number): number => Math.max(2 ** 22, Math.min(cap, bytesMax * share));
   const statsStride = STATS.first + statsPerWorker;
@@ -256,6 +262,7 @@ export function reserveMemory(
     ...regions,
     audited: words(4 * 2 * AUDITED_SLOTS),
     deferred: words(4 * workers * DEFERRED_WORDS),
+    requests: words(4 * workers * needs.requestWords),
     saved: words(4 * savepointWords(regions)),
   };
 }

@@ -226,6 +226,14 @@ export class ActionEvaluations {
     return text;
   }
 
+  /** Whether `evaluate` would call no action for these instances in a state. */
+  areMemoized(instances: readonly Instance[], ids: Int32Array): boolean {
+    for (const instance of instances)
+      for (const message of this.messagesFor(instance, ids))
+        if (this.trees.find(instance.ordinal, message, ids, this.#idAt) === 0) return false;
+    return true;
+  }
+
   /** Returns the position of an evaluation's row in `trees.rows`. Calls the action unless the row is memoized. */
   evaluate(instance: Instance, message: number, ids: Int32Array): number {
     const known = this.trees.find(instance.ordinal, message, ids, this.#idAt);

@@ -17,6 +17,7 @@ import { ownCalls } from "../spec-calls.ts";
 import { workOf } from "../work.ts";
 import { BatchChecks } from "./batch-checks.ts";
 import { BFS } from "./control.ts";
+import type { Roles } from "./roles.ts";
 
 /** The random numbers of `#drawn` are below this. */
 const DRAW_END = 2 ** 32;
@@ -36,6 +37,8 @@ export function hashOfState(parts: PartStore, ids: Int32Array, seed: number): nu
 interface BreadthFirstOptions {
   readonly deadlock: boolean;
   readonly worker: number;
+  /** Absent if this is the only worker, and so evaluates the spec itself. */
+  readonly roles?: Roles | null;
   readonly sample: Sample | null;
   readonly workMax?: number | undefined;
   /** The hashes of the only states to expand; null if the search has no guide. */
@@ -49,6 +52,8 @@ interface BreadthFirstOptions {
 export class BreadthFirst implements Pass {
   readonly skipsKnown = true;
   readonly skipsStuttering: boolean;
+  unevaluated: number[] | null = null;
+  readonly #roles: Roles | null;
   readonly #engine: Engine;
   readonly #memory: SharedMemory;
   readonly #space: StateSpace;
@@ -73,6 +78,8 @@ export class BreadthFirst implements Pass {
   constructor(engine: Engine, options: BreadthFirstOptions) {
     const { space, memory, checks, findings } = engine;
     this.#engine = engine;
+    this.#roles = options.roles ?? null;
+    if (this.#roles?.isEvaluator === false) this.unevaluated = [];
     this.#isFull = options.isFull;
     this.#workMax = options.workMax ?? Number.POSITIVE_INFINITY;
     this.#onSteps = options.onSteps ?? null;
@@ -96,6 +103,12 @@ export class BreadthFirst implements Pass {
   #levelWidth(): number {
     const { control, levels } = this.#memory;
     return levels[2 * Math.max(0, control[CONTROL.depth]) + 1];
+  }
+
+  beforeBlock(first: number[]): void {
+    this.#roles?.beforeBlock(first);
+    // A worker that has become an evaluator must still queue the states that it has skipped in this batch.
+    if (this.#roles?.isEvaluator === true && this.unevaluated?.length === 0) this.unevaluated = null;
   }
 
   wants(state: number): boolean {
@@ -171,12 +184,15 @@ export class BreadthFirst implements Pass {
     this.#boundTerminal = 0;
     this.#excused = 0;
     this.#staged.length = 0;
+    if (this.unevaluated !== null) this.unevaluated.length = 0;
   }
 
   #commit(): void {
     const stats = this.#stats;
-    const { parentCount, enabled, generated, boundsHit } = this.#space.batch;
-    stats[STATS.expanded] += parentCount;
+    const { parents, parentCount, enabled, generated, boundsHit } = this.#space.batch;
+    const { unevaluated } = this;
+    stats[STATS.expanded] += parentCount - (unevaluated?.length ?? 0);
+    if (unevaluated !== null) for (const slot of unevaluated) this.#roles!.queueState(parents[slot]);
     stats[STATS.boundTerminal] += this.#boundTerminal;
     stats[STATS.excused] += this.#excused;
     for (let action = 0; action < generated.length; action++) {

@@ -4,8 +4,9 @@
  */
 
 import { SplitWanted } from "../../engine/split/split-wanted.ts";
+import { CLAIM_MAX } from "../../engine/state-space.ts";
 import { STOP } from "../../engine/stop.ts";
-import { CONTROL, STATS } from "../../engine/store/memory.ts";
+import { CONTROL, STATS, workerCountOf } from "../../engine/store/memory.ts";
 import { noInitialState } from "../../spec/model/wording.ts";
 import { censusOf } from "../census/census.ts";
 import { CHECKPOINT } from "../checkpoint/control.ts";
@@ -20,13 +21,16 @@ import { BreadthFirst } from "./breadth-first.ts";
 import { BFS, WITH_CENSUS } from "./control.ts";
 import { initialStates, refuseAllOutside } from "./initial-states.ts";
 import { takeRange } from "./levels.ts";
+import { Roles } from "./roles.ts";
 import { finerPlans, STORED_MAX } from "./slow-collections.ts";
 
 export function bfsPhases(context: WorkerContext, { worker, onSteps, guided = null }: WorkerSetup): Phases {
   const { engine, control, options, disk } = context;
+  const roles = workerCountOf(engine.memory) === 1 ? null : new Roles(engine, context.barrier, worker);
   const breadthFirst = new BreadthFirst(engine, {
     deadlock: options.deadlock,
     worker,
+    roles,
     sample: sampleOf(options),
     workMax: options.workMax,
     guided,
@@ -36,8 +40,11 @@ export function bfsPhases(context: WorkerContext, { worker, onSteps, guided = nu
   return {
     [PHASE.explore]: {
       refresh: () => breadthFirst.refresh(),
-      work: () => engine.space.run(breadthFirst),
-      next: (isLevelDone) => afterExplore(context, isLevelDone),
+      work: () => (roles ?? engine.space).run(breadthFirst),
+      next(isLevelDone) {
+        roles?.reset();
+        return afterExplore(context, isLevelDone);
+      },
     },
     [PHASE.view]: {
       work() {
@@ -165,7 +172,7 @@ function beginLevel(context: WorkerContext, depth: number, first: number): void 
 /** Sets how many ids for new states a worker claims at once. The wider the level, the larger the chunk. */
 export function setChunk({ control, options }: WorkerContext): void {
   const width = control[CONTROL.levelEnd] - control[CONTROL.levelStart];
-  control[CONTROL.chunk] = Math.max(1, Math.min(512, Math.floor(width / (options.workers * 16))));
+  control[CONTROL.chunk] = Math.max(1, Math.min(CLAIM_MAX, Math.floor(width / (options.workers * 16))));
 }
 
 /** Starts to expand the last level, unless the search ends before it. */
