@@ -13,7 +13,7 @@ import { searchInThreads } from "../../search/search.ts";
 import type { SearchOnce } from "../attempts/run-attempts.ts";
 import { leavingOut, wordsFor } from "../options/check-words.ts";
 import type { Trials } from "../trials/trials.ts";
-import { hasSearched } from "../trials/tried.ts";
+import { answerOr } from "../trials/tried.ts";
 
 /** The limit of a trial: sets for rounds, and states for learning. Either takes a few seconds with Raft. */
 const TRIAL_SIZE = { rounds: 1000, learning: 50_000 };
@@ -55,7 +55,7 @@ export async function withoutObstacles(trials: Trials, result: SearchResult): Pr
   if (furtherObstacle !== undefined) return { furtherObstacle };
   // The command would be refused too, for example if it leaves no property of `--only`.
   if (tried.outcome === "refused") return {};
-  const isConfirmed = hasSearched(tried) && tried.result.stopped === null;
+  const isConfirmed = answerOr(tried, null)?.result.stopped === null;
   return { obstacles: { ...advice, ...(isConfirmed && { isConfirmed }) } };
 }
 

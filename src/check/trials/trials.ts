@@ -4,23 +4,23 @@
  */
 
 import type { RunInfo } from "../../report/run-info.ts";
+import type { ParameterValues } from "../../search/bounds/declare.ts";
 import { makeRoom } from "../../search/make-room.ts";
-import { firstPlan } from "../../search/plan/plan.ts";
+import type { SearchResult } from "../../search/result.ts";
 import { FailureProgress } from "../attempts/failure-progress.ts";
 import { reachVerdict } from "../attempts/reach-verdict.ts";
 import type { SearchOnce } from "../attempts/run-attempts.ts";
 import { type Bundle, bundleData } from "../load/bundle.ts";
 import { SpecThread } from "../load/spec-thread.ts";
-import type { Proposal } from "../options/changes.ts";
-import { commandFor } from "../options/check-words.ts";
+import { withValues } from "../options/changes.ts";
+import { decisive, leavingOut } from "../options/check-words.ts";
 import { allowingReduce } from "../options/implied-reduce.ts";
 import { type CheckedOptions, checkOptions } from "../options/options.ts";
-import { type Change, proposalOf } from "./change.ts";
 import type { AnswerOf, Question, RequestOf } from "./thread.ts";
-import { type Answered, gaveUpAt, NO_MEMORY, NO_TIME, searched, type Tried } from "./tried.ts";
+import { type Answered, gaveUpAt, NO_MEMORY, NO_TIME } from "./tried.ts";
 
-/** These limits end a spec that is slow for its size, or never returns for other parameters. */
-const SECONDS_MAX = { search: 20, question: 10 };
+/** This limit ends a spec that is slow for its size, or never returns for other parameters. */
+const QUESTION_SECONDS_MAX = 10;
 
 /** A trial takes about this much before it can stop at the memory limit. */
 const STARTING_BYTES = 48 * 2 ** 20;
@@ -33,16 +33,27 @@ export interface AdvisedCheck {
   readonly run: RunInfo;
 }
 
+/** How a trial differs from the check. */
+export interface TrialChange {
+  readonly values?: ParameterValues;
+  /** The properties to leave out. */
+  readonly skip?: readonly string[];
+}
+
 export interface TrialLimits {
   /** As `--max-states`. */
   readonly statesMax?: number;
-  readonly secondsMax?: number | null;
-  /** With `--reduce`: whether the search begins by paths. The check itself begins with sets. */
-  readonly isByPaths?: boolean;
+  readonly secondsMax: number | null;
   /** Whether the test of the spec's shortcuts is left out. */
   readonly keepsShortcuts?: true;
   /** Runs each attempt, for a caller that must see or change the attempts. */
   readonly searchOnce?: SearchOnce;
+}
+
+export interface TrialResult {
+  /** Its locations refer to the bundle. */
+  readonly run: RunInfo;
+  readonly result: SearchResult;
 }
 
 export class Trials {
@@ -55,31 +66,10 @@ export class Trials {
     this.#signal = signal;
   }
 
-  /** Calls `find` with trials that also end after `seconds`. */
-  async within<Found>(seconds: number, find: (trials: Trials) => Promise<Found>): Promise<Found> {
-    const timeUp = new AbortController();
-    const timer = setTimeout(() => timeUp.abort(NO_TIME), seconds * 1000);
-    try {
-      return await find(new Trials(this.check, AbortSignal.any([this.#signal, timeUp.signal])));
-    } finally {
-      clearTimeout(timer);
-    }
-  }
-
-  /** Whether the trials have ended for another reason than their own time limit. */
-  get isInterrupted(): boolean {
-    return this.#signal.aborted && this.#signal.reason !== NO_TIME;
-  }
-
-  commandFor(change: Change): string {
-    const { run, options } = this.check;
-    return commandFor(run.file, { ...options, ...proposalOf(options, change) }, false);
-  }
-
   async ask<Name extends Question>(
     name: Name,
     request: RequestOf<Name>,
-    secondsMax = SECONDS_MAX.question,
+    secondsMax = QUESTION_SECONDS_MAX,
   ): Promise<Answered<AnswerOf<Name>>> {
     const { run, options, bundling } = this.check;
     const bundle = bundleData(await bundling);
@@ -106,15 +96,15 @@ export class Trials {
     }
   }
 
-  async run(change: Change, limits: TrialLimits): Promise<Tried> {
+  async run(change: TrialChange, limits: TrialLimits): Promise<Answered<TrialResult>> {
     if (this.#signal.aborted) return NO_TIME;
     if (!(await this.#hasRoom())) return NO_MEMORY;
     const { path, run, bundling } = this.check;
     const hooks = { signal: this.#signal };
     const progress = new FailureProgress(hooks);
     try {
-      const options = this.#optionsFor(proposalOf(this.check.options, change), limits);
-      const { found, loadedInfo, repeating } = await reachVerdict(
+      const options = this.#optionsFor(change, limits);
+      const { found, loadedInfo } = await reachVerdict(
         { file: run.file, bundling, options },
         { path, hooks, progress, searchOnce: limits.searchOnce, advising: (same) => same },
       );
@@ -123,7 +113,7 @@ export class Trials {
       // The check itself may hold most of the memory, so this says nothing about the size of the model.
       if (cutShortBy === "memory") return NO_MEMORY;
       if (loadedInfo === null || cutShortBy === "interrupt") return NO_TIME;
-      return searched(loadedInfo, found, commandFor(run.file, repeating, false));
+      return { outcome: "answered", answer: { run: loadedInfo, result: found } };
     } catch (error) {
       return gaveUpAt(error);
     } finally {
@@ -135,22 +125,22 @@ export class Trials {
     return (await makeRoom(this.check.options.search.memoryBytesMax)) >= STARTING_BYTES;
   }
 
-  #optionsFor({ given, parameters }: Proposal, limits: TrialLimits): CheckedOptions {
-    const { caller, files, search } = this.check.options;
-    const { statesMax, secondsMax = SECONDS_MAX.search, isByPaths, keepsShortcuts } = limits;
+  /** The changed check has its own limits, and no option for output or checkpoints. */
+  #optionsFor({ values = {}, skip = [] }: TrialChange, limits: TrialLimits): CheckedOptions {
+    const { caller, files, given, parameters, search } = this.check.options;
+    const { statesMax, secondsMax, keepsShortcuts } = limits;
+    const { maxDepth, ...kept } = decisive(given);
+    const fewer = skip.length > 0 && leavingOut(skip, search.properties);
     const options = checkOptions(
-      { ...given, maxStates: statesMax, maxSeconds: secondsMax ?? undefined, workers: 1 },
+      { ...kept, ...fewer, maxStates: statesMax, maxSeconds: secondsMax ?? undefined, workers: 1 },
       caller,
     );
-    const plan = isByPaths
-      ? firstPlan({ ...options.search.plan.asked, method: "paths" })
-      : options.search.plan;
     return allowingReduce({
       ...options,
-      parameters,
+      parameters: withValues(parameters, values),
       files,
       ...(keepsShortcuts && { keepsShortcuts }),
-      search: { ...options.search, plan, memoryBytesMax: search.memoryBytesMax },
+      search: { ...options.search, memoryBytesMax: search.memoryBytesMax },
     });
   }
 }

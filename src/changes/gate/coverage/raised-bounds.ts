@@ -1,7 +1,6 @@
 /** Finds the bound to raise for an action that is never enabled, or a vacuous property, by short searches. */
 
 import { listed } from "../../../base/text/layout.ts";
-import { hasSearched } from "../../../check/trials/tried.ts";
 import { closes } from "../../../report/doubts.ts";
 import type { ReportInput } from "../../../report/formats/report-input.ts";
 import type { ReportedNote } from "../../../report/notes.ts";
@@ -35,7 +34,7 @@ export class BoundAdviser {
         trials.run({ values: { [name]: value } }, { secondsMax: SECONDS_MAX.each }),
       );
       this.#secondsLeft -= (performance.now() - started) / 1000;
-      for (const gap of open.filter((one) => tried !== null && hasSearched(tried) && closes(tried, one)))
+      for (const gap of open.filter((one) => tried?.outcome === "answered" && closes(tried.answer, one)))
         advice.set(gap.id, `No other check covers it. To cover it, raise ${field}.${name} to ${value}`);
     }
     return new Map(gaps.map((gap) => [gap.id, advice.get(gap.id) ?? untestedAdvice(gap, input)]));
