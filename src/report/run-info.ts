@@ -157,8 +157,6 @@ export interface RunInfo {
   readonly withLearnedIgnore?: readonly string[];
   /** Set if no invariant can distinguish a lost message from one that never arrives. */
   readonly coversLoss?: true;
-  /** Set if `--reduce` applies to the model, and is likely to save much. */
-  readonly suitsReduce?: true;
   /** The state variables that are budgets. A full state shows them together on one line. */
   readonly budgets: readonly string[];
   /** The one-line description of each property, by name. */

@@ -31,8 +31,6 @@ export interface SearchOptions {
   /** Do not expand states at this depth. */
   readonly depthMax: number | null;
   readonly secondsMax: number | null;
-  /** When `secondsMax` ends, in the milliseconds of `sharedNow`. The main thread sets it for the workers. */
-  readonly endsAt?: number;
   /** The limit on the resident memory of the process. */
   readonly memoryBytesMax: number;
   /** Continue after a violation, until every property is decided. */
@@ -66,11 +64,6 @@ export interface SearchOptions {
 /** Returns the options of the attempt with this plan. */
 export function withPlan(options: SearchOptions, plan: Plan): SearchOptions {
   return { ...options, plan, statesMax: options.statesMax ?? plan.statesMax };
-}
-
-/** The time in milliseconds, on a clock that all threads share. */
-export function sharedNow(): number {
-  return performance.timeOrigin + performance.now();
 }
 
 /** A spec as workers load it: the URL of its bundled module, and the checked parameter values. */

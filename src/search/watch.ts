@@ -134,11 +134,6 @@ export class Watch {
     return this.secondsBefore + (performance.now() - this.#started) / 1000;
   }
 
-  /** See `SearchOptions.endsAt`. */
-  get endsAt(): number {
-    return performance.timeOrigin + this.#started + this.#limitMs;
-  }
-
   /** Whether the user has interrupted, and no checkpoint requires an orderly stop. */
   get isHurried(): boolean {
     return this.#hooks.signal?.aborted === true && this.#options.checkpoint === undefined;

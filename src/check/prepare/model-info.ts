@@ -5,7 +5,6 @@
 
 import { packageVersion } from "../../base/os/version.ts";
 import { capital } from "../../base/text/layout.ts";
-import { suitsReduce } from "../../reduce/reduce-off.ts";
 import { type Declared, dependencyText, type RunInfo } from "../../report/run-info.ts";
 import { assumedOfQuorums, notesOfQuorums } from "../../spec/byzantine.ts";
 import { ANY, asAmount } from "../../spec/faults/amounts.ts";
@@ -69,7 +68,6 @@ export function runInfo(
       withLearnedIgnore: [...model.learnedNetworks].map(({ name }) => name),
     }),
     ...(coversLoss(model, spec) && { coversLoss: true }),
-    ...(suitsReduce(model, options.search) && { suitsReduce: true }),
     limits: { states: statesMax, depth: depthMax, seconds: secondsMax, memoryBytes: memoryBytesMax },
     selected: properties === null ? null : selectedFrom(model, properties),
     ...(options.requiresProgress && { requiresProgress: true }),
