@@ -3,6 +3,7 @@
 import { STOP } from "../engine/stop.ts";
 import { CONTROL, type SharedMemory } from "../engine/store/memory.ts";
 import type { SizedModel } from "../search/bounds/declare.ts";
+import { fixedSizes } from "../search/bounds/fixed-sizes.ts";
 import type { SearchOptions } from "../search/options.ts";
 import { reserve } from "../search/reserve.ts";
 import { memoryNeeds, wipeMemory } from "../search/worker.ts";
@@ -93,7 +94,7 @@ export class ModelSubject implements Subject<Ids> {
         : [];
     this.varied = variedValues([...this.#walked, ...this.#withFewerFaults]);
     const models = this.#walked.map(({ model }) => model);
-    this.fixed = this.#space?.sizes.fixedIn(models, Object.keys(this.varied));
+    this.fixed = this.#space ? fixedSizes(this.#space, models, Object.keys(this.varied)) : undefined;
     this.givenSizes = this.#space?.givenSizes;
     for (const sized of setup.keepsIgnored ? [] : this.#walked)
       if (sized.model.ignores.length > 0)

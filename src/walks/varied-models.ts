@@ -2,7 +2,7 @@
 
 import { firstByKey } from "../base/maps.ts";
 import type { SizedModel } from "../search/bounds/declare.ts";
-import { limitsOf } from "../search/bounds/sizes.ts";
+import { grownBy, limitsOf, mayBeQuorum, possibleSizes } from "../search/bounds/sizes.ts";
 import { ModelSpace, type VariedChoice } from "../search/bounds/space.ts";
 import type { Spec } from "../spec/define-spec.ts";
 import type { PropertySelection } from "../spec/selection.ts";
@@ -71,7 +71,7 @@ export class VariedModels extends ModelSpace {
       values.flatMap((other) => (other === value ? [] : (this.with(this.given, name, other) ?? [])));
     if (name === "nodes") return accepted(NODE_COUNTS);
     // The usual counts do not suit a parameter such as the f of 3f + 1 nodes.
-    const [steep] = this.sizes.grownBy(name).filter(({ rate }) => rate > 1);
+    const [steep] = grownBy(this, name).filter(({ rate }) => rate > 1);
     const isCount = steep === undefined || value >= NODE_COUNTS[0];
     const values = isCount
       ? NODE_COUNTS
@@ -122,12 +122,12 @@ export class VariedModels extends ModelSpace {
   /** The integer parameters that are on, but set neither a varied size nor a varied limit. */
   get unvaried(): string[] {
     const varied = [...this.sizing, ...this.limiting];
-    return this.sizes.candidates.filter((name) => !varied.includes(name));
+    return possibleSizes(this).filter((name) => !varied.includes(name));
   }
 
   /** Whether a size is varied, while a parameter that could be the size of a quorum stays fixed. */
   mayBreakQuorum(): boolean {
-    return this.sizing.length > 0 && this.unvaried.some((name) => this.sizes.mayBeQuorum(name));
+    return this.sizing.length > 0 && this.unvaried.some((name) => mayBeQuorum(this, name));
   }
 
   /** Whether the spec accepts another number of nodes. Unlike `generous`, this stops at the first such model. */

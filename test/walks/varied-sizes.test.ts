@@ -1,7 +1,7 @@
 /** The values that `--vary` gives to the sizes of a spec without a parameter `nodes`. */
 import { expect, test } from "vitest";
 import { defineSpec, flag, integer } from "../../src/index.ts";
-import { Sizes } from "../../src/search/bounds/sizes.ts";
+import { fixedSizes } from "../../src/search/bounds/fixed-sizes.ts";
 import type { VariedChoice } from "../../src/search/bounds/space.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
 import { VariedModels } from "../../src/walks/varied-models.ts";
@@ -62,7 +62,8 @@ test("the fixed sizes omit the bound of a module that is off, but no size that a
   }) as unknown as Spec;
   const fixedWith = (given: Record<string, boolean>) => {
     const parameters = modular.resolve(given);
-    return new Sizes(modular, parameters, modular.instantiate(parameters)).fixedIn([], []).parameters;
+    const model = modular.instantiate(parameters);
+    return fixedSizes({ spec: modular, given: { parameters, model } }, [], []).parameters;
   };
   expect(fixedWith({})).toEqual({ servers: 3, quorum: 2 });
   expect(fixedWith({ leases: true, reads: true })).toEqual({ servers: 3, quorum: 2, ticks: 1 });
@@ -84,7 +85,7 @@ test("the fixed sizes include a budget of 0 and a constant limit, but no fault, 
   }) as unknown as Spec;
   const parameters = limited.resolve({});
   const model = limited.instantiate(parameters);
-  expect(new Sizes(limited, parameters, model).fixedIn([model], [])).toEqual({
+  expect(fixedSizes({ spec: limited, given: { parameters, model } }, [model], [])).toEqual({
     parameters: { snapshots: 0, maxTerm: 2 },
     idSets: {},
     limits: { reads: 0, entries: 4 },

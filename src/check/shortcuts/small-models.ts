@@ -3,7 +3,7 @@
 import { firstByKey } from "../../base/maps.ts";
 import type { ParameterValues } from "../../search/bounds/declare.ts";
 import { type SizedModel, startableWith } from "../../search/bounds/declare.ts";
-import { Sizes } from "../../search/bounds/sizes.ts";
+import { grownBy } from "../../search/bounds/sizes.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import { asLimit } from "../../spec/faults/amounts.ts";
 import type { IntegerParameter } from "../../spec/parameters.ts";
@@ -23,11 +23,11 @@ type Ceiling = (name: string, declared: IntegerParameter, value: number) => numb
  * a small cluster too, but keeps the budgets and faults of the check, because a mistake may need them.
  */
 export function smallModels(spec: Spec, given: SizedModel): SizedModel[] {
-  const sizes = new Sizes(spec, given.parameters, given.model);
   const ofCluster: Ceiling = (name, declared, value) => {
     if (name === "nodes") return NODES;
     if (value === Infinity) return declared.fault ? FAULTS : ROUNDS;
-    const isEnlarged = value > declared.default && !declared.fault && sizes.grownBy(name).length > 0;
+    const isEnlarged =
+      value > declared.default && !declared.fault && grownBy({ spec, given }, name).length > 0;
     return isEnlarged ? Math.max(declared.default, 1) : value;
   };
   const ofDefaults: Ceiling = (name, declared, value) =>

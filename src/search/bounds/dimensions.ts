@@ -1,7 +1,7 @@
 /** Lists the parameters by which a model can shrink, each with the lowest value that keeps its part of the protocol on. */
 import { SEED } from "../../spec/model/front-end.ts";
-import { mentionsRounds } from "../../spec/unlimited/parameters.ts";
 import type { SizedModel } from "./declare.ts";
+import { countsRounds, lowValues, possibleSizes } from "./sizes.ts";
 import type { ModelSpace } from "./space.ts";
 
 export interface Dimension {
@@ -16,13 +16,10 @@ export interface Dimension {
 /** A budget of 0 disables its action. One round has no change of leader, and one node has no message. */
 const LOWEST = { size: 2, rounds: 2, budget: 1, fault: 1 };
 
-/** A spec may refuse a range of low values, but a budget of millions is not tried value by value. */
-const TRIED_VALUES_MAX = 8;
-
 /** Returns the budgets and bounds before the sizes. If the model has neither, as in TLA+, each integer counts as a budget. */
 export function dimensionsOf(space: ModelSpace): Dimension[] {
   const known = [...new Set([...space.limiting, ...space.faults, ...space.sizing])];
-  const names = known.length > 0 ? known : space.sizes.candidates.filter((name) => name !== SEED);
+  const names = known.length > 0 ? known : possibleSizes(space).filter((name) => name !== SEED);
   let smallest = space.given;
   const dimensions: Dimension[] = [];
   for (const name of names) {
@@ -43,8 +40,7 @@ export function dimensionsOf(space: ModelSpace): Dimension[] {
 function roleOf({ spec, sizing, faults }: ModelSpace, name: string): Dimension["role"] {
   if (sizing.includes(name)) return "size";
   if (faults.includes(name)) return "fault";
-  const declared = spec.parameters[name];
-  return declared?.type === "integer" && mentionsRounds(name, declared) ? "rounds" : "budget";
+  return countsRounds(spec, name) ? "rounds" : "budget";
 }
 
 /** Returns null for a parameter that is "any", or that cannot be lowered. */
@@ -56,9 +52,7 @@ function lowestAccepted(
 ): SizedModel | null {
   const given = Number(sized.parameters[name]);
   if (!Number.isFinite(given)) return null;
-  const declared = space.spec.parameterNamed(name);
-  const first = Math.max(floor, declared?.type === "integer" ? declared.min : 0);
-  for (let value = first; value < Math.min(given, first + TRIED_VALUES_MAX); value++) {
+  for (const value of lowValues(space.spec, name, floor, given)) {
     const lower = space.with(sized, name, value);
     if (lower !== null) return lower;
   }

@@ -3,9 +3,8 @@ import type { Spec } from "../../spec/define-spec.ts";
 import { isStandardFault } from "../../spec/faults/index.ts";
 import { declaresPersistence } from "../../spec/faults/restart.ts";
 import { computesWith, hasWord } from "../../spec/source-facts.ts";
-import { mentionsRounds } from "../../spec/unlimited/parameters.ts";
 import { declaredWith, type ParameterValues, type SizedModel, startableWith } from "./declare.ts";
-import { limitsOf, Sizes } from "./sizes.ts";
+import { countsRounds, grownBy, limitsOf, lowValues, mayBeQuorum } from "./sizes.ts";
 
 export interface Resizing {
   readonly name: string;
@@ -34,9 +33,6 @@ const STEPS = { bound: [1], fault: [1], cluster: [1, 2, 3], ids: [1, 2, 3] };
 const LOWEST = { bound: 1, rounds: 2, fault: 1, cluster: 3, ids: 1 };
 
 const FEWEST_NODES = 2;
-
-/** A spec may refuse a range of low values, but a budget of millions is not tried value by value. */
-const TRIED_VALUES_MAX = 8;
 
 /** A cluster of any size recovers from these. */
 const PASSING_FAULTS = [
@@ -68,8 +64,7 @@ export function resizingsOf(spec: Spec, given: SizedModel): Resizing[] {
   const integers = names.filter((name) => spec.parameterNamed(name)?.type === "integer");
   const first = integers.map((name) => classified(spec, given, name));
   const others = first.filter(({ role, value }) => role === null && value !== 0).map(({ name }) => name);
-  const sizes = new Sizes(spec, given.parameters, given.model);
-  const quorums = others.filter((name) => sizes.mayBeQuorum(name));
+  const quorums = others.filter((name) => mayBeQuorum({ spec, given }, name));
   const [tiedTo] = quorums;
   const all = withCluster(first, given, Math.min(...quorums.map((name) => Number(given.parameters[name]))));
   const needNodes = [...others, ...all.filter(isLastingFault).map(({ name }) => name)];
@@ -120,7 +115,7 @@ function classified(spec: Spec, given: SizedModel, name: string): Classified {
   const plain = { name, value, limits: [], sets: [], idCount: 0 };
   if (declared?.type === "integer" && declared.fault) return { ...plain, role: "fault" };
   if (!Number.isFinite(value)) return { ...plain, role: "bound" };
-  const grown = new Sizes(spec, given.parameters, given.model).grownBy(name);
+  const grown = grownBy({ spec, given }, name);
   const idCount = Math.max(0, ...grown.map(({ size }) => size));
   if (name === "nodes" || (grown.length > 0 && given.model.idSets.length > 0))
     return { ...plain, role: "ids", sets: grown.map(({ set }) => set), idCount };
@@ -174,9 +169,7 @@ function stepOf(
 }
 
 function floorOf(spec: Spec, name: string, role: Resizing["role"]): number {
-  const declared = spec.parameters[name];
-  const isRounds = role === "bound" && declared?.type === "integer" && mentionsRounds(name, declared);
-  return LOWEST[isRounds ? "rounds" : role];
+  return LOWEST[role === "bound" && countsRounds(spec, name) ? "rounds" : role];
 }
 
 /**
@@ -211,9 +204,7 @@ function lowestAccepted(
   name: string,
   [floor, highest]: readonly [number, number],
 ): number {
-  const declared = spec.parameterNamed(name);
-  const first = Math.max(floor, declared?.type === "integer" ? declared.min : 0);
-  for (let value = first; value < Math.min(highest, first + TRIED_VALUES_MAX); value++)
+  for (const value of lowValues(spec, name, floor, highest))
     if (accepts(spec, values, name, value)) return value;
   return highest;
 }

@@ -6,7 +6,7 @@ import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { isByName, type PropertySelection, selectedAmong } from "../../spec/selection.ts";
 import { canStart, declaredWith, type ParameterValues, type SizedModel } from "./declare.ts";
-import { limitsOf, Sizes } from "./sizes.ts";
+import { type GivenModel, grownBy, limitsOf, possibleSizes } from "./sizes.ts";
 
 /**
  * The parameters that may change: those of a list, or all budgets and bounds and some sizes. With "nodes", the only size
@@ -19,7 +19,7 @@ export interface SpacePolicy {
   readonly accepts?: (sized: SizedModel, space: ModelSpace) => boolean;
 }
 
-export class ModelSpace {
+export class ModelSpace implements GivenModel {
   readonly spec: Spec;
   readonly given: SizedModel;
   /** The parameters of budgets and bounds. */
@@ -29,7 +29,6 @@ export class ModelSpace {
   /** The parameters of the faults that are on. */
   readonly faults: readonly string[];
   readonly hasNodes: boolean;
-  readonly sizes: Sizes;
   readonly #selected: readonly string[];
   readonly #policy: SpacePolicy;
 
@@ -47,7 +46,6 @@ export class ModelSpace {
       ? selectedAmong(given.model.properties, selected).map(({ name }) => name)
       : [];
     this.hasNodes = spec.parameters.nodes?.type === "integer";
-    this.sizes = new Sizes(spec, given.parameters, given.model);
     const allowed = Object.keys(given.parameters).filter(
       (name) => typeof choice === "string" || choice.includes(name),
     );
@@ -67,9 +65,9 @@ export class ModelSpace {
   #isSize(name: string, choice: VariedChoice): boolean {
     if (name === "nodes") return this.hasNodes;
     if (choice === "nodes" || (choice === "cluster" && this.hasNodes)) return false;
-    if (!this.sizes.candidates.includes(name) || this.given.model.frontEnd !== null) return false;
+    if (!possibleSizes(this).includes(name) || this.given.model.frontEnd !== null) return false;
     // A single member, such as the only writer, is rather an assumption of the protocol than a cluster.
-    const growsSet = this.sizes.grownBy(name).some(({ size }) => size > 1);
+    const growsSet = grownBy(this, name).some(({ size }) => size > 1);
     if (growsSet && this.given.model.idSets.length > 0) return true;
     return (growsSet || choice !== "cluster") && this.limitsChangedBy(name).length === 0;
   }
