@@ -44,8 +44,13 @@ export function sortPairs(words: number[]): number[] {
   return words;
 }
 
-export function hashOfText(text: string): number {
-  let hash = 0x811c9dc5;
+/** Continues the hash FNV-1a with the characters of a text. */
+export function fnv(text: string, start = 0x811c9dc5): number {
+  let hash = start;
   for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
-  return avalanche(hash);
+  return hash;
+}
+
+export function hashOfText(text: string): number {
+  return avalanche(fnv(text));
 }

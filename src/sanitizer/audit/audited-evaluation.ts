@@ -8,7 +8,7 @@ import type { Engine } from "../../engine/engine.ts";
 import { type Read, SHAPE } from "../../engine/evaluation/observe.ts";
 import { mapped } from "../../engine/mapped.ts";
 import type { PartStore } from "../../engine/parts/part-store.ts";
-import { avalanche, equalWords } from "../../engine/parts/words.ts";
+import { avalanche, equalWords, fnv } from "../../engine/parts/words.ts";
 import { KEY_POSITION, keyOfField } from "../../engine/split/key-reads.ts";
 import type { Renaming } from "../../engine/symmetry/renamings.ts";
 import type { NamePattern } from "./name-pattern.ts";
@@ -179,10 +179,7 @@ function addBucketRead(
 
 /** Returns a hash of a variable and one of its fields. The hash does not depend on which node owns the slot. */
 export function placeOf(parts: PartStore, slot: number, field: string | null, salt: number): number {
-  let hash = Math.imul(parts.kindAt[slot] + 1, 0x9e3779b1) ^ salt;
-  if (field !== null)
-    for (let at = 0; at < field.length; at++) hash = Math.imul(hash ^ field.charCodeAt(at), 0x01000193);
-  return avalanche(hash);
+  return avalanche(fnv(field ?? "", Math.imul(parts.kindAt[slot] + 1, 0x9e3779b1) ^ salt));
 }
 
 /** Returns a text that identifies a list of states, regardless of their order. */

@@ -9,6 +9,7 @@
 import crypto from "node:crypto";
 import { syncBuiltinESMExports } from "node:module";
 import { isImmutable } from "immutable";
+import { nextSeed } from "../../base/congruential.ts";
 import { specScope } from "../../base/spec-scope.ts";
 import { proxyOf } from "../../engine/evaluation/record-proxy.ts";
 import { currentAttempt } from "../../engine/identity/comparisons.ts";
@@ -99,10 +100,9 @@ function fixedTime(): number {
   return 0;
 }
 
-/** A linear congruential generator with the constants of Numerical Recipes. */
 function fixedRandom(): number {
   if (!isPrinting.value) fixedReads.add("random");
-  seed.value = (Math.imul(seed.value!, 1664525) + 1013904223) >>> 0;
+  seed.value = nextSeed(seed.value!);
   return seed.value / 2 ** 32;
 }
 

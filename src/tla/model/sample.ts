@@ -3,6 +3,7 @@
  * deterministic. A walk prefers the actions that were taken least often, which leads it deep into a protocol.
  */
 
+import { nextSeed } from "../../base/congruential.ts";
 import { Frame } from "../compile/frame.ts";
 import { attempt } from "../errors.ts";
 import type { Program } from "../program.ts";
@@ -105,7 +106,7 @@ export function sampleOf(
   }
 
   function random(): number {
-    seed = (Math.imul(seed, 1664525) + 1013904223) >>> 0;
+    seed = nextSeed(seed);
     return seed / 2 ** 32;
   }
 }

@@ -1,7 +1,6 @@
 /** The random choices of one worker's walks. */
-import { drawing, fraction } from "../values/chance.ts";
+import { drawing, fraction, nextWord } from "../values/chance.ts";
 
-/** Doty-Humphrey's sfc32, as in values/chance.ts, but without allocation. */
 export class Dice {
   readonly #words: Int32Array;
 
@@ -14,12 +13,7 @@ export class Dice {
 
   /** Returns an integer in [0, count). */
   below(count: number): number {
-    const words = this.#words;
-    const word = (words[0] + words[1] + words[3]++) | 0;
-    words[0] = words[1] ^ (words[1] >>> 9);
-    words[1] = words[2] + (words[2] << 3);
-    words[2] = ((words[2] << 21) | (words[2] >>> 11)) + word;
-    return Math.floor(((word >>> 0) / 2 ** 32) * count);
+    return Math.floor((nextWord(this.#words) / 2 ** 32) * count);
   }
 
   pick<T>(items: readonly T[]): T {

@@ -4,11 +4,18 @@
  * it can be cached, audited and replayed.
  */
 
-type Words = [number, number, number, number];
+/** Advances the four words of Doty-Humphrey's generator sfc32, and returns an integer in [0, 2^32). */
+export function nextWord(words: Int32Array): number {
+  const word = (words[0] + words[1] + words[3]++) | 0;
+  words[0] = words[1] ^ (words[1] >>> 9);
+  words[1] = words[2] + (words[2] << 3);
+  words[2] = ((words[2] << 21) | (words[2] >>> 11)) + word;
+  return word >>> 0;
+}
 
 class Stream {
   readonly #key: () => string;
-  #words: Words | null = null;
+  #words: Int32Array | null = null;
   #origin = "";
   #forks = 0;
 
@@ -27,24 +34,21 @@ class Stream {
       });
   }
 
-  /** The generator is Doty-Humphrey's sfc32. */
   next(): number {
-    const [a, b, c, count] = this.#begin();
-    const word = (a + b + count) | 0;
-    this.#words = [b ^ (b >>> 9), (c + (c << 3)) | 0, (((c << 21) | (c >>> 11)) + word) | 0, (count + 1) | 0];
-    return word >>> 0;
+    return nextWord(this.#begin());
   }
 
-  #begin(): Words {
+  #begin(): Int32Array {
     if (this.#words !== null) return this.#words;
     const key = this.#key();
-    this.#words = [0x9e3779b1, 0x85ebca6b, 0xc2b2ae35, 0x27d4eb2f].map((factor) => {
+    const hashes = [0x9e3779b1, 0x85ebca6b, 0xc2b2ae35, 0x27d4eb2f].map((factor) => {
       let hash = factor;
       for (let at = 0; at < key.length; at++)
         hash = Math.imul(hash ^ (hash >>> 15) ^ key.charCodeAt(at), factor);
       return hash;
-    }) as Words;
-    this.#origin = this.#words.join();
+    });
+    this.#words = Int32Array.from(hashes);
+    this.#origin = hashes.join();
     for (let count = 0; count < 12; count++) this.next();
     return this.#words;
   }

@@ -7,6 +7,7 @@
 import { BreadthFirst } from "../../base/breadth-first.ts";
 import { cached, firstByKey } from "../../base/maps.ts";
 import { plural } from "../../base/text/layout.ts";
+import { fnv } from "../../engine/parts/words.ts";
 import { differentInitialStates, outcomeKey, stepChoice } from "../../engine/step/choice.ts";
 import { failedProperties, reachedAt } from "../../engine/step/evaluate.ts";
 import { findingsAt } from "../../engine/step/scenario.ts";
@@ -402,7 +403,5 @@ function detailOf(choice: StepChoice | null): string {
 
 /** Hashes a state's key to eight hex digits (FNV-1a). The hash only detects outdated links, so it may collide. */
 function digestOf(key: string): string {
-  let hash = 0x811c9dc5;
-  for (let at = 0; at < key.length; at++) hash = Math.imul(hash ^ key.charCodeAt(at), 0x01000193);
-  return (hash >>> 0).toString(16).padStart(8, "0");
+  return (fnv(key) >>> 0).toString(16).padStart(8, "0");
 }
