@@ -2,7 +2,8 @@
 
 import { groups } from "../base/maps.ts";
 import type { TraceMessage } from "../engine/step/trace.ts";
-import { formatMessage } from "./itf.ts";
+import { endText, formatMessage } from "./itf.ts";
+import { namesNetworks } from "./notation.ts";
 
 /** Lists names, and writes three or more consecutive ones as a range: `n1, n3..n5`. */
 export function namesText(names: readonly string[]): string {
@@ -22,4 +23,17 @@ export function broadcasts(messages: readonly TraceMessage[]): TraceMessage[][] 
   return groups(messages, ({ network, from, to, message }) =>
     JSON.stringify([network, from, formatMessage(message, from, to)]),
   );
+}
+
+/** Formats messages that differ only in their receivers: `n1->n2, n3  Vote {term: 1}`. */
+export function broadcastText(
+  all: readonly TraceMessage[],
+  networks: readonly string[],
+  gap = "  ",
+  arrow = "->",
+): string {
+  const [{ network, from, to, message }] = all;
+  const where = namesNetworks(networks) ? `${network} ` : "";
+  const receivers = namesText(all.map((one) => endText(one.to)));
+  return `${where}${from === null ? "" : endText(from)}${arrow}${receivers}${gap}${formatMessage(message, from, to)}`;
 }

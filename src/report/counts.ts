@@ -30,12 +30,17 @@ export function countFacts({ states, reduce }: Counted): { label: string; value:
   ];
 }
 
+/** Returns the number of states or sets that a search has stored, or of the cases that it has solved. */
+export function storedOf({ states, reduce }: Counted): { count: number; unit: "state" | "set" | "case" } {
+  if (reduce?.paths !== undefined) return { count: reduce.paths.done, unit: "case" };
+  if (reduce?.sets !== undefined) return { count: reduce.sets.stored, unit: "set" };
+  return { count: states.distinct, unit: "state" };
+}
+
 /** Returns a text such as `3,449 states`, `522 sets of states` or `40 cases`. */
-export function storedInWords({ states, reduce }: Counted): string {
-  if (reduce?.paths !== undefined) return plural(reduce.paths.done, "case");
-  return reduce?.sets === undefined
-    ? plural(states.distinct, "state")
-    : `${plural(reduce.sets.stored, "set")} of states`;
+export function storedInWords(counted: Counted): string {
+  const { count, unit } = storedOf(counted);
+  return `${plural(count, unit)}${unit === "set" ? " of states" : ""}`;
 }
 
 /** Returns the number of states or sets that the search has stored, but not expanded. */

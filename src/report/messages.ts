@@ -6,7 +6,7 @@
  * copy appeared or disappeared. Among equal copies, the oldest leaves first.
  */
 
-import { cached } from "../base/maps.ts";
+import { cached, unmatched } from "../base/maps.ts";
 import type { Itf, TraceMessage, TraceStep } from "../engine/step/trace.ts";
 import {
   commonEnds,
@@ -219,7 +219,7 @@ class Copies {
       queue.splice(start + n, 0, this.#make(part, message, at, model?.id));
     });
     if (transport) return;
-    for (const message of without(sent, added)) {
+    for (const message of unmatched(sent, added, same)) {
       const there = queue.find((copy) => same(copy.message, message));
       this.#merge(part, message, at, there);
     }
@@ -358,16 +358,6 @@ function isCopyOf(copy: MessageCopy, part: Part, message: Itf): boolean {
 
 function distinct(messages: readonly Itf[]): Itf[] {
   return messages.filter((message, at) => messages.findIndex((other) => same(message, other)) === at);
-}
-
-/** Returns the multiset difference of `messages` and `others`. */
-function without(messages: readonly Itf[], others: readonly Itf[]): Itf[] {
-  const left = [...messages];
-  for (const other of others) {
-    const at = left.findIndex((message) => same(message, other));
-    if (at >= 0) left.splice(at, 1);
-  }
-  return left;
 }
 
 function senderOf(message: Itf): string | null {

@@ -1,5 +1,6 @@
 /** The message for a search that stopped before it had a verdict, at a limit or because a table was full. */
 
+import { grouped } from "../base/text/layout.ts";
 import { type Full, type StopReason, stopReason } from "../engine/stop.ts";
 import { hasTrait, sampleOf } from "./methods/search-kind.ts";
 import type { SearchOptions } from "./options.ts";
@@ -79,13 +80,12 @@ export function stoppedAt(
 }
 
 function countsInWords({ distinct, queued, depth }: SearchResult["states"], options: SearchOptions): string {
-  const count = (n: number): string => n.toLocaleString("en-US");
   if (hasTrait(options, "shares-cases"))
-    return `${count(distinct - queued)} cases done, ${count(queued)} waiting`;
+    return `${grouped(distinct - queued)} cases done, ${grouped(queued)} waiting`;
   const stored = hasTrait(options, "counts-sets")
     ? "sets of states"
-    : `distinct states, depth ${count(depth)}`;
-  return `${count(distinct)} ${stored}, ${count(queued)} queued`;
+    : `distinct states, depth ${grouped(depth)}`;
+  return `${grouped(distinct)} ${stored}, ${grouped(queued)} queued`;
 }
 
 function undecidedText(undecided: readonly Undecided[]): string {
@@ -113,10 +113,7 @@ function reasonOf(
         "Raise --max-memory or lower the bounds",
       ];
     case "states":
-      return [
-        `stopped at --max-states ${statesMax!.toLocaleString("en-US")}`,
-        "Raise --max-states or lower the bounds",
-      ];
+      return [`stopped at --max-states ${grouped(statesMax!)}`, "Raise --max-states or lower the bounds"];
     case "sample":
       if (task?.name === "tlc-walks") return ["random walks found nothing", ""];
       return [`only a sample of about ${sampleOf(options)!.width} states at each depth was explored`, ""];

@@ -7,8 +7,7 @@
  * which every later level does. Neighbours also share many successors, which the expander then emits only once.
  */
 
-import { equalWords } from "../engine/parts/words.ts";
-import { grown } from "../search/grown.ts";
+import { equalWords, grown } from "../engine/parts/words.ts";
 import { BlockWriter } from "./blocks/block-writer.ts";
 import { PartIndex } from "./blocks/part-index.ts";
 import { decodeBlock } from "./blocks/state-block.ts";

@@ -3,9 +3,10 @@
  * a whole, because `m.ignore` may drop other messages in each version.
  */
 
+import { unmatched } from "../../base/maps.ts";
 import type { EffectDifference, Itf, ItfState, TraceMessage } from "../../engine/step/trace.ts";
 import { copiesIn, listItems, mapEntries, nodeName, recordFields } from "../../report/itf.ts";
-import { agreeAsMessages, messageDifferences, unmatched } from "./step-effects.ts";
+import { agreeAsMessages, messageDifferences } from "./step-effects.ts";
 
 /** The messages of one step in one version. */
 export interface Traffic {

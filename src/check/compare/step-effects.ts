@@ -3,6 +3,7 @@
  * variant of Raft does. These are not compared: they matter only once they affect a value that both versions have.
  */
 
+import { unmatched } from "../../base/maps.ts";
 import type { EffectDifference, Itf, TraceMessage } from "../../engine/step/trace.ts";
 import {
   fieldText,
@@ -31,16 +32,6 @@ export function agree(one: Itf, other: Itf): boolean {
 
 export function agreeAsMessages(one: TraceMessage, other: TraceMessage): boolean {
   return one.network === other.network && agree(one.message, other.message);
-}
-
-/** Returns the items that have no partner among `others`. Each of the others is the partner of at most one item. */
-export function unmatched<T>(items: readonly T[], others: readonly T[], match: (a: T, b: T) => boolean): T[] {
-  const free = [...others];
-  return items.filter((item) => {
-    const at = free.findIndex((other) => match(item, other));
-    if (at >= 0) free.splice(at, 1);
-    return at < 0;
-  });
 }
 
 /** Returns the innermost fields and map entries that differ after a step. `before` is the value before that step. */

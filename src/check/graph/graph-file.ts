@@ -2,6 +2,7 @@
 
 import { wrongOption } from "../../base/errors.ts";
 import { writeOutput } from "../../base/files/outputs.ts";
+import { grouped } from "../../base/text/layout.ts";
 import { useNotation } from "../../report/notation.ts";
 import { EvaluationError, RuleError } from "../../spec/errors.ts";
 import { attempt } from "../command-line/files.ts";
@@ -32,7 +33,7 @@ export async function writeGraph(
     const graph = exploreGraph(model, { statesMax: GRAPH_STATES_MAX, depthMax, properties, deadlock });
     if (graph === null)
       throw wrongOption(
-        `--dump-graph ${file}: ${loaded.spec.name} has more than ${GRAPH_STATES_MAX.toLocaleString("en-US")} states (counted without symmetry); use smaller parameter values, or add --max-depth`,
+        `--dump-graph ${file}: ${loaded.spec.name} has more than ${grouped(GRAPH_STATES_MAX)} states (counted without symmetry); use smaller parameter values, or add --max-depth`,
       );
     const text = dotGraph(run, graph);
     attempt(`cannot write the graph ${file}`, () => writeOutput({ file }, text));

@@ -4,6 +4,7 @@ import { wrongOption } from "../../base/errors.ts";
 import { canStart, type SizedModel } from "../../search/bounds/declare.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
+import { messageOf } from "../../spec/errors.ts";
 import { VariedModels } from "../../walks/varied-models.ts";
 import { labelOf } from "../options/option-table.ts";
 import type { CheckedOptions } from "../options/options.ts";
@@ -47,7 +48,7 @@ function expectSecondDeclaration(spec: Spec, { parameters }: SizedModel, label: 
   try {
     spec.instantiate(parameters);
   } catch (error) {
-    const [reason] = String(error instanceof Error ? error.message : error).split("\n", 1);
+    const [reason] = messageOf(error).split("\n", 1);
     throw wrongOption(
       `${label} must call the function model of ${spec.name} again, but that fails (${reason}). Declare each Record outside that function, or remove the option`,
     );

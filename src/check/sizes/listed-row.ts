@@ -2,6 +2,7 @@
 
 import { listed } from "../../base/text/layout.ts";
 import { conclusionOf } from "../../report/conclusion.ts";
+import { storedOf } from "../../report/counts.ts";
 import { isTemporal } from "../../report/lasso.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SizeRow } from "../../report/sizes.ts";
@@ -61,12 +62,10 @@ function outcomeOf({ role, run, result }: SearchedRow): SizeRow["outcome"] {
   return kind === "undecided" || kind === "nothing-found" ? kind : "unfinished";
 }
 
-function sizeOf({ reduce, states, simulation }: SearchResult): NonNullable<SizeRow["size"]> {
-  if (simulation !== undefined)
-    return { count: simulation.steps + (simulation.finder?.steps ?? 0), unit: "step" };
-  if (reduce?.paths !== undefined) return { count: reduce.paths.done, unit: "case" };
-  if (reduce?.sets !== undefined) return { count: reduce.sets.stored, unit: "set" };
-  return { count: states.distinct, unit: "state" };
+function sizeOf(result: SearchResult): NonNullable<SizeRow["size"]> {
+  const { simulation } = result;
+  if (simulation === undefined) return storedOf(result);
+  return { count: simulation.steps + (simulation.finder?.steps ?? 0), unit: "step" };
 }
 
 /** Says what a pass has left out. A goal makes no claim about all states, so it does not count. */

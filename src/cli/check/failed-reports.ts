@@ -7,6 +7,7 @@ import { givenWords } from "../../check/command-line/raw-options.ts";
 import { reportTargets, writeReports } from "../../check/command-line/report-files.ts";
 import { print } from "../../check/command-line/terminal.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
+import { messageOf } from "../../spec/errors.ts";
 
 /** The options that a report omits from its command. A value of --conf may be a credential. */
 const OMITTED = ["report", "format", "conf"];
@@ -37,7 +38,7 @@ export async function failedRun(given: Arguments, error: unknown): Promise<Repor
     file: given.spec!,
     command: shellCommand([...command, given.spec!, ...givenWords(given, OMITTED)]),
     exitCode,
-    message: oneLine(error instanceof Error ? error.message : String(error)),
+    message: oneLine(messageOf(error)),
     kind: exitCode === EXIT.internal ? "internal" : "spec",
     location: error instanceof UserError ? error.place : null,
   });

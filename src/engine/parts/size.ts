@@ -3,7 +3,7 @@
 import { SpecError } from "../../spec/errors.ts";
 import type { Binding } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { INSTANCES_MAX } from "../../spec/values/sizes.ts";
+import { grouped, INSTANCES_MAX } from "../../spec/values/sizes.ts";
 
 /**
  * Limit on (action instances * slots), because the engine keeps half a byte per pair to record who reads which slot.
@@ -32,8 +32,4 @@ function refuseMany(
   throw new SpecError(
     `the model is too large: its ${what} have ${grouped(total)} instances (combinations of parameter values), and the limit is ${grouped(INSTANCES_MAX)}. ${name} alone has ${grouped(largest)}. Use fewer nodes, or smaller parameter ranges`,
   );
-}
-
-function grouped(count: number): string {
-  return count.toLocaleString("en-US");
 }

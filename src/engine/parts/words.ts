@@ -1,4 +1,4 @@
-/** Hashing, comparing and sorting of 32-bit words. */
+/** Hashing, comparing, growing and sorting of 32-bit words. */
 
 export function avalanche(word: number): number {
   let hash = word;
@@ -20,12 +20,16 @@ export function equalWords(a: Int32Array, from: number, b: Int32Array, count: nu
   return true;
 }
 
-/** Returns `words` if `at` is a valid index into it, else a copy that is long enough. */
-export function withRoomFor(words: Int32Array, at: number): Int32Array {
-  if (at < words.length) return words;
-  const larger = new Int32Array(2 ** Math.ceil(Math.log2(at + 2)));
+/** Returns a copy of `words` with room for at least `length` words. The new words are 0. */
+export function grown(words: Int32Array, length: number): Int32Array<ArrayBuffer> {
+  const larger = new Int32Array(2 ** Math.ceil(Math.log2(length)));
   larger.set(words);
   return larger;
+}
+
+/** Returns `words` if `at` is a valid index into it, else a copy that is long enough. */
+export function withRoomFor(words: Int32Array, at: number): Int32Array {
+  return at < words.length ? words : grown(words, at + 2);
 }
 
 /** Sorts pairs of words by their first word, in place. Insertion sort suits them: they are few and nearly sorted. */

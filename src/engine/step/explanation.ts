@@ -1,5 +1,6 @@
 /** Calls the option `explain` of a violated invariant. */
 
+import { messageOf } from "../../spec/errors.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import { look } from "../evaluation/evaluate-spec.ts";
 import type { PartAt } from "../evaluation/observe.ts";
@@ -17,7 +18,7 @@ export function explanationIn(
     if (typeof text === "string") return text === "" ? {} : { explanation: text };
     return { explanation: `The option explain of ${name} must return a string, got ${typeof text}` };
   } catch (error) {
-    const message = error instanceof Error ? error.message : String(error);
+    const message = messageOf(error);
     return { explanation: `The option explain of ${name} threw an error: ${message}` };
   }
 }

@@ -4,6 +4,7 @@
  * properties see it. Any other read of the network omits it, and its presence never makes an operation impossible.
  */
 
+import { addTo } from "../../base/maps.ts";
 import { ignores } from "../../engine/evaluation/evaluate-spec.ts";
 import type { PartAt } from "../../engine/evaluation/observe.ts";
 import { droppedFrom, type IgnoringLink, ignoringLinks } from "../../engine/ignore/ignored.ts";
@@ -16,8 +17,7 @@ export class IgnoredMessages {
   readonly #links = new Map<number, IgnoringLink[]>();
 
   constructor(model: Model) {
-    for (const link of ignoringLinks(model))
-      this.#links.set(link.slot, [...(this.#links.get(link.slot) ?? []), link]);
+    for (const link of ignoringLinks(model)) addTo(this.#links, link.slot, link);
     for (const { network } of model.ignores) network.ignoring!.isApplied = false;
   }
 

@@ -6,6 +6,7 @@
  * never replaces a pass. Any other growth may stop at a bound, and only gets advice.
  */
 
+import { grouped } from "../../base/text/layout.ts";
 import { ObjectionError } from "../../engine/objections/objection-error.ts";
 import type { SearchOptions } from "../../search/options.ts";
 import type { Model } from "../../spec/model/model.ts";
@@ -47,7 +48,7 @@ export class Growth {
     if (boxCount < WALK_BOXES) return;
     const growing = this.#find();
     if (!growing?.hasTooManyRounds || boxCount < this.#boxesMax || hasViolation || this.#runsOn) return;
-    const searched = `The first ${this.#boxesMax.toLocaleString("en-US")} sets showed no violation`;
+    const searched = `The first ${grouped(this.#boxesMax)} sets showed no violation`;
     throw this.#refusal(
       `${collecting(growing)}. ${searched}; --max-seconds continues the search up to that limit. ${REMEDIES[growing.kind]}`,
     );

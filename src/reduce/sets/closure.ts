@@ -2,6 +2,8 @@
  * Closes sets under local steps. The steps of a local state depend only on that state and on the context, which is the
  * values of the guards (locality.ts) and the open round. So they are computed once, whatever the other components hold.
  */
+
+import { grouped } from "../../base/text/layout.ts";
 import { EMPTY_LINK } from "../../engine/parts/part-values.ts";
 import type { Rounds } from "../rounds/rounds.ts";
 import type { BoxSpace } from "./box-space.ts";
@@ -85,9 +87,7 @@ export class Closure {
         this.hasSteps = true;
       }
       if (members.length > CLOSURE_MAX)
-        locality.giveUp(
-          `the deliveries to one node lead to more than ${CLOSURE_MAX.toLocaleString("en-US")} local states`,
-        );
+        locality.giveUp(`the deliveries to one node lead to more than ${grouped(CLOSURE_MAX)} local states`);
     }
     return this.#closed.set(box[component], context, sets.setOf(members));
   }

@@ -8,26 +8,16 @@ import {
   type Itf,
   type ItfState,
   meaningOf,
-  type TraceMessage,
   type TraceStep,
   type Violation,
 } from "../../engine/step/trace.ts";
-import { broadcasts, namesText } from "../broadcasts.ts";
+import { broadcasts, broadcastText } from "../broadcasts.ts";
 import { type Change, changesBesideMessages, isSetChange, itemTexts, staysInNetwork } from "../changes.ts";
-import {
-  endText,
-  format,
-  formatMessage,
-  listItems,
-  MESSAGE_WORDS,
-  mapEntries,
-  ownerText,
-  setMembers,
-} from "../itf.ts";
+import { format, listItems, MESSAGE_WORDS, mapEntries, ownerText, setMembers } from "../itf.ts";
 import { afterLast, fairRows, loopText, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { deliveryText, isOfView } from "../library.ts";
 import { nodeTables } from "../node-table.ts";
-import { inNotation, library, namesNetworks, notation } from "../notation.ts";
+import { inNotation, library, notation } from "../notation.ts";
 import type { RunInfo } from "../run-info.ts";
 import { deliveriesToStale } from "../stale-reads.ts";
 import { differingStep, hasEvidence, storyOf } from "../story.ts";
@@ -353,21 +343,13 @@ export function effectRows(
       const stays = word === "received" && staysInNetwork(all[0], before.state, step, networks);
       return [
         word === "doubled" ? "duplicated" : word,
-        `${messageText(all, networks)}${stays ? "  (stays in the network)" : ""}`,
+        `${broadcastText(all, networks)}${stays ? "  (stays in the network)" : ""}`,
       ];
     }),
   );
   const operations = (step.operations ?? []).map((event) => ["operation", eventText(event)]);
   const shown = compact ? foldedChanges(changes) : changes;
   return { messages, changes: [...operations, ...shown.map((change) => [change.path, changeText(change)])] };
-}
-
-/** Formats messages that differ only in their receivers. */
-export function messageText(all: readonly TraceMessage[], networks: readonly string[], gap = "  "): string {
-  const [{ network, from, to, message }] = all;
-  const where = namesNetworks(networks) ? `${network} ` : "";
-  const receivers = namesText(all.map((one) => endText(one.to)));
-  return `${where}${from === null ? "" : endText(from)}->${receivers}${gap}${formatMessage(message, from, to)}`;
 }
 
 export function changeText(change: Change): string {

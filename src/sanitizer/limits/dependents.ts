@@ -3,7 +3,6 @@ import { TEMPORAL_KINDS } from "../../spec/model/definitions.ts";
 import { keyName, type ParsedModule, propertyName } from "../lint/parsed-module.ts";
 import { isFunction, type Node, type NodeOf } from "../lint/syntax.ts";
 import { calls } from "./calls.ts";
-import { readsOfVariable } from "./reads.ts";
 
 /** The call that declares a property, or "model" for everything else, such as an action or an initial value. */
 export type Dependent = NodeOf<"CallExpression"> | "model";
@@ -22,7 +21,7 @@ export function dependentsOf(module: ParsedModule, node: Node, seen = new Set<No
   if (parent.type === "IfStatement" && parent.test === node && onlyDeclaresGoals(parent)) return [];
   if (parent.type === "CallExpression" && declaresProperty(module, parent)) return [parent];
   const name = nameOfDefinition(module, parent);
-  const next = (name && readsOfVariable(module, name)) ?? [parent];
+  const next = (name && module.readsOf(name)) ?? [parent];
   return next.flatMap((one) => dependentsOf(module, one, seen));
 }
 

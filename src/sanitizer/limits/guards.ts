@@ -2,7 +2,6 @@
 import type { ParsedModule } from "../lint/parsed-module.ts";
 import { isFunction, type Node } from "../lint/syntax.ts";
 import { calls } from "./calls.ts";
-import { readsOfVariable } from "./reads.ts";
 
 /** Whether the code around the expression `limit` only disables steps, and fewer of them if the limit is higher. */
 export function isGuard(module: ParsedModule, limit: Node): boolean {
@@ -51,7 +50,7 @@ function blocksCallers(module: ParsedModule, result: Node, value: boolean): bool
 /** Returns the reads of the name that `definition` declares. Returns null if one is not behind it, and so could lead in a circle. */
 function laterReadsOf(module: ParsedModule, definition: Node): Node[] | null {
   const isNamed = definition.type === "FunctionDeclaration" || definition.type === "VariableDeclarator";
-  const reads = isNamed && definition.id ? readsOfVariable(module, definition.id) : null;
+  const reads = isNamed && definition.id ? module.readsOf(definition.id) : null;
   return reads?.every(({ start }) => start >= definition.end) ? reads : null;
 }
 

@@ -5,7 +5,7 @@
 import { keyName, type ParsedModule, propertyName } from "../lint/parsed-module.ts";
 import { isFunction, type Node, type NodeOf } from "../lint/syntax.ts";
 import { argumentOf, calls, declaresLimit } from "./calls.ts";
-import { readsInPattern, readsOfField, readsOfParameter, readsOfVariable } from "./reads.ts";
+import { readsInPattern, readsOfField, readsOfParameter } from "./reads.ts";
 
 /** A field of the parameter's name may hold its bound too, so a "number" may also be used like a "bound". */
 type Held = "number" | "bound";
@@ -65,7 +65,7 @@ export class LimitFlow {
       this.#follow(readsInPattern(this.#module, target, "limit"), "number");
       return true;
     }
-    const reads = readsOfVariable(this.#module, target);
+    const reads = this.#module.readsOf(target);
     this.#follow(reads ?? [], held);
     return reads !== null;
   }

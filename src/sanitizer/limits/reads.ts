@@ -3,12 +3,6 @@ import { keyName, type ParsedModule, propertyName } from "../lint/parsed-module.
 import { isFunction, type Node, type NodeOf } from "../lint/syntax.ts";
 import { argumentOf, calls } from "./calls.ts";
 
-/** Returns the identifiers that read the variable which `target` declares. Returns null for a pattern. */
-export function readsOfVariable(module: ParsedModule, target: Node): Node[] | null {
-  const references = module.variableOf(target)?.references;
-  return references?.filter((one) => one.isRead()).map(({ identifier }) => identifier as Node) ?? null;
-}
-
 /** Returns the reads of a field of any object. A string with its name counts too, because it may become a key. */
 export function readsOfField(module: ParsedModule, field: string): Node[] {
   return module.nodes.flatMap((node): Node[] => {
@@ -26,7 +20,7 @@ export function readsInPattern(
   return pattern.properties.flatMap((one) => {
     if (one.type !== "Property" || keyName(one.key, one.computed) !== field) return [];
     const target = one.value.type === "AssignmentPattern" ? one.value.left : one.value;
-    return readsOfVariable(module, target) ?? [one];
+    return module.readsOf(target) ?? [one];
   });
 }
 
@@ -58,7 +52,7 @@ function readsThrough(module: ParsedModule, target: Node, field: string): Node[]
     const isPlain = target.properties.every((one) => one.type === "Property" && !one.computed);
     return isPlain ? readsInPattern(module, target, field) : null;
   }
-  const found = readsOfVariable(module, target)?.map((read) => {
+  const found = module.readsOf(target)?.map((read) => {
     const parent = module.parentOf(read)!;
     if (parent.type === "VariableDeclarator")
       return parent.id.type === "ObjectPattern" ? readsThrough(module, parent.id, field) : null;

@@ -36,7 +36,7 @@ export const faultAmounts: Rule = (module) => {
       if (declaresBudget(node.value)) declared.add(name);
       if (module.parentOf(node)!.type !== "ObjectPattern") return;
       const target = node.value.type === "AssignmentPattern" ? node.value.left : node.value;
-      for (const use of readsOf(module, target)) reads.push({ name, node: use });
+      for (const use of module.readsOf(target) ?? []) reads.push({ name, node: use });
     },
     CallExpression(node) {
       if (declaresBudget(node)) declared.add(nameIn(node));
@@ -71,7 +71,7 @@ function isHarmless(module: ParsedModule, node: Node, fault: string): boolean {
       return parent.operator === "!";
     case "VariableDeclarator":
       // Following a read before the declaration could lead in a circle.
-      return readsOf(module, parent.id).every(
+      return (module.readsOf(parent.id) ?? []).every(
         (use) => use.start > parent.end && isHarmless(module, use, fault),
       );
     case "Property":
@@ -90,12 +90,6 @@ function isHarmless(module: ParsedModule, node: Node, fault: string): boolean {
 function readsWhatIsLeft(module: ParsedModule, node: Node, fault: string): boolean {
   if (node.type !== "CallExpression" || calleeName(node) !== "left") return false;
   return node.arguments.some((budget) => budgetNameOf(module, budget) === fault);
-}
-
-/** Returns the identifiers that read the variable which `target` declares. */
-function readsOf(module: ParsedModule, target: Node): Node[] {
-  const references = module.variableOf(target)?.references ?? [];
-  return references.filter((one) => one.isRead()).map(({ identifier }) => identifier as Node);
 }
 
 /** Returns "loss" for a variable that holds `m.faultBudget("loss", ...)`. */

@@ -50,7 +50,7 @@ export const members: Rule = (module) => {
         if (field.type !== "Property" || field.value.type !== "Identifier") continue;
         const name = keyName(field.key, field.computed);
         if (name === null || keys.has(name) || name === "size") continue;
-        if (readsOf(module, field.value).some((read) => expectsAbsence(module, read))) continue;
+        if ((module.readsOf(field.value) ?? []).some((read) => expectsAbsence(module, read))) continue;
         const owner = `${OBJECT}${field.start}`;
         const check = ` = ${RUNTIME}.member(${owner}, void 0, ${JSON.stringify(name)}, "required")`;
         module.edits.wrap(field, `[${RUNTIME}.SELF]: ${owner}, `, check);
@@ -171,13 +171,8 @@ function usesOf(module: ParsedModule, node: Node): Node[] {
   const parent = module.parentOf(node)!;
   if (parent.type === "ChainExpression") return usesOf(module, parent);
   return parent.type === "VariableDeclarator" && parent.id.type === "Identifier"
-    ? readsOf(module, parent.id)
+    ? (module.readsOf(parent.id) ?? [])
     : [node];
-}
-
-function readsOf(module: ParsedModule, name: Node): Node[] {
-  const references = module.variableOf(name)?.references ?? [];
-  return references.filter((one) => one.isRead()).map(({ identifier }) => identifier as Node);
 }
 
 /** Matches `typeof x`, `Number.isInteger(x)`, and a comparison of `x` with `undefined` or `null`. */

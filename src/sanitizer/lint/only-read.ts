@@ -28,7 +28,7 @@ export const onlyReadVariables: Rule = (module) => {
 function isOnlyRead(module: ParsedModule, handle: Node): boolean {
   const parent = module.parentOf(handle)!;
   if (parent.type === "VariableDeclarator")
-    return usesOf(module, parent.id)?.every((use) => isOnlyRead(module, use)) ?? false;
+    return module.readsOf(parent.id)?.every((use) => isOnlyRead(module, use)) ?? false;
   if (parent.type !== "Property") return isArgumentOfGet(module, handle);
   const key = keyName(parent.key, parent.computed);
   return key !== null && isFieldOnlyRead(module, module.parentOf(parent)!, key);
@@ -37,7 +37,7 @@ function isOnlyRead(module: ParsedModule, handle: Node): boolean {
 function isFieldOnlyRead(module: ParsedModule, object: Node, key: string): boolean {
   const parent = module.parentOf(object)!;
   if (parent.type === "VariableDeclarator")
-    return usesOf(module, parent.id)?.every((use) => isFieldOnlyRead(module, use, key)) ?? false;
+    return module.readsOf(parent.id)?.every((use) => isFieldOnlyRead(module, use, key)) ?? false;
   if (parent.type === "MemberExpression") {
     const name = propertyName(parent);
     const isCalled = module.parentOf(parent)!.type === "CallExpression" && !isArgument(module, parent);
@@ -45,12 +45,6 @@ function isFieldOnlyRead(module: ParsedModule, object: Node, key: string): boole
   }
   // A variant of the spec gets the result of `model`, and could take the handle by its name.
   return isResultOfModel(module, object) && !module.nodes.some((node) => takesField(module, node, key));
-}
-
-/** Returns the reads of a variable; null for a pattern. */
-function usesOf(module: ParsedModule, name: Node): Node[] | null {
-  const references = module.variableOf(name)?.references;
-  return references?.filter((one) => one.isRead()).map(({ identifier }) => identifier as Node) ?? null;
 }
 
 function isResultOfModel(module: ParsedModule, object: Node): boolean {

@@ -109,6 +109,12 @@ export class ParsedModule {
     return this.#references.get(node)?.resolved ?? this.#declared.get(node) ?? null;
   }
 
+  /** Returns the identifiers that read the variable which `target` declares; null for a pattern. */
+  readsOf(target: Node): Node[] | null {
+    const references = this.variableOf(target)?.references;
+    return references?.filter((one) => one.isRead()).map(({ identifier }) => identifier as Node) ?? null;
+  }
+
   /** Returns the initializer of the variable, or the function, that an identifier names; null if there is none. */
   declaredValueOf(node: Node): Node | null {
     const declared = this.variableOf(node)?.defs[0];

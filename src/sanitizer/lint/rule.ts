@@ -1,4 +1,6 @@
 /** A rule is a visitor of a bundle's syntax tree. All rules share one traversal. */
+
+import { addTo } from "../../base/maps.ts";
 import type { ParsedModule } from "./parsed-module.ts";
 import type { Node, NodeOf } from "./syntax.ts";
 
@@ -14,7 +16,7 @@ export function applyRules(module: ParsedModule, rules: readonly Rule[]): void {
   const byType = new Map<string, ((node: Node) => void)[]>();
   const visitors = rules.map((rule) => rule(module));
   for (const [type, visit] of visitors.flatMap((visitor) => Object.entries(visitor)))
-    byType.set(type, [...(byType.get(type) ?? []), visit as (node: Node) => void]);
+    addTo(byType, type, visit as (node: Node) => void);
   for (const node of module.nodes) {
     const visits = byType.get(node.type);
     if (visits !== undefined) for (const visit of visits) visit(node);

@@ -1,5 +1,5 @@
 /** A reusable buffer that collects and sorts byte strings. No string may be a prefix of another. */
-import { grown } from "../grown.ts";
+import { grown } from "../../engine/parts/words.ts";
 
 /** Groups up to this size use insertion sort. */
 const SMALL = 24;

@@ -4,7 +4,8 @@
  * with equally many steps, the one with fewer faults counts as shorter. The pass sweeps backwards over the levels until
  * no distance shrinks. Two sweeps are usually enough.
  */
-import { grown } from "../grown.ts";
+
+import { grown } from "../../engine/parts/words.ts";
 import { LIVENESS } from "./control.ts";
 import type { TemporalProperty } from "./nodes.ts";
 import { TemporalPass } from "./temporal-pass.ts";

@@ -2,7 +2,8 @@
  * Propagates obligations along all steps until they are fulfilled. An `eventually` creates an obligation in the initial
  * states, and a `leadsTo` wherever its left side holds. One pass handles all properties, with one bit per node.
  */
-import { grown } from "../grown.ts";
+
+import { grown } from "../../engine/parts/words.ts";
 import { TemporalPass } from "./temporal-pass.ts";
 
 export class Obligations extends TemporalPass {

@@ -1,4 +1,6 @@
 /** Compares the values of a network before and after a step. */
+
+import { unmatched } from "../../base/maps.ts";
 import { areSame, same } from "../values/order.ts";
 import { Mapping, type Value } from "../values/value.ts";
 import { type Carrier, type Collection, collectionsOf, formOf, membersOf } from "./carriers.ts";
@@ -87,10 +89,5 @@ function queueChange(was: readonly Value[], is: readonly Value[]): Value[][] | n
 }
 
 function without(all: readonly Value[], others: readonly Value[]): Value[] {
-  const left = [...all];
-  for (const other of others) {
-    const at = left.findIndex((one) => same(one, other));
-    if (at >= 0) left.splice(at, 1);
-  }
-  return left;
+  return unmatched(all, others, same);
 }

@@ -8,7 +8,7 @@
 import { note } from "../../spec/notes.ts";
 import { type Program, searchedIn } from "../program.ts";
 import { type Use, useOf } from "../terms/effects.ts";
-import { childrenOf, type Term } from "../terms/term.ts";
+import { type Term, termsOutside } from "../terms/term.ts";
 import { GETTERS } from "./operators.ts";
 
 /** OrderedSearch records these facts during a depth-first search, and passes them when its stack is empty. */
@@ -68,25 +68,14 @@ function doubtAbout(program: Program, { cutting, hasShorterPath }: DepthFirstFac
 
 /** Finds TLCGet("diameter"), or TLCGet("stats") together with the name of that field. */
 function diameterIn({ names }: Program, formulas: readonly Term[]): Use {
-  const terms = termsOutsideOutput(formulas);
+  // A term that is only printed or logged bounds nothing.
+  const terms = termsOutside(formulas, (term) => isOutput(term) && useOf([term], ["set"]) === null);
   const hasField = terms.some((term) => term.kind === "value" && term.value === names.string("diameter"));
   const getters = (hasField ? ["diameter", "stats"] : ["diameter"]).map((key) => GETTERS.get(key));
   for (const term of terms)
     if (term.kind === "native" && getters.includes(term.native))
       return { name: term.native.name, location: term.place };
   return null;
-}
-
-/** Like `termsIn`, but omits what is only printed or logged, because that bounds nothing. */
-function termsOutsideOutput(formulas: readonly Term[]): Term[] {
-  const all = new Set(formulas);
-  for (const term of all) {
-    if (isOutput(term) && useOf([term], ["set"]) === null) continue;
-    for (const child of childrenOf(term)) all.add(child);
-    if (term.kind === "call") all.add(term.definition.body);
-    if (term.kind === "local" && term.local.meaning !== null) all.add(term.local.meaning);
-  }
-  return [...all];
 }
 
 /** Whether a term is a call of PrintT or CSVWrite, which are always TRUE. A recursive definition may call only itself. */

@@ -193,8 +193,14 @@ export function localsOf(term: Term): readonly Local[] {
 
 /** Returns the given terms and all their subterms, following calls and locals into their definitions. */
 export function termsIn(...terms: readonly Term[]): Term[] {
+  return termsOutside(terms, () => false);
+}
+
+/** Like `termsIn`, but does not look into the terms for which `isClosed` is true. */
+export function termsOutside(terms: readonly Term[], isClosed: (term: Term) => boolean): Term[] {
   const all = new Set(terms);
   for (const one of all) {
+    if (isClosed(one)) continue;
     for (const child of childrenOf(one)) all.add(child);
     if (one.kind === "call") all.add(one.definition.body);
     if (one.kind === "local" && one.local.meaning !== null) all.add(one.local.meaning);

@@ -1,14 +1,14 @@
 /** Describes steps in words, for the rows of the diagram, for screen readers and for tooltips. */
 
 import type { TraceMessage, TraceStep } from "../../engine/step/trace.ts";
-import { broadcasts, namesText } from "../../report/broadcasts.ts";
+import { broadcasts, broadcastText } from "../../report/broadcasts.ts";
 import { changesBesideMessages, changesOf } from "../../report/changes.ts";
 import type { Subject } from "../../report/formats/page-data.ts";
-import { endText, formatMessage, MESSAGE_WORDS, recordFields } from "../../report/itf.ts";
+import { formatMessage, MESSAGE_WORDS, recordFields } from "../../report/itf.ts";
 import { afterLast } from "../../report/lasso.ts";
 import { viewsFirst } from "../../report/library.ts";
 import { networksIn } from "../../report/messages.ts";
-import { namesNetworks, notation } from "../../report/notation.ts";
+import { notation } from "../../report/notation.ts";
 import type { Look } from "./diagram/diagram.ts";
 import { changeText } from "./diagram/lanes.ts";
 import type { UiState } from "./ui-state.ts";
@@ -37,12 +37,7 @@ export function summaryOf(
 
 /** Returns a text for each message. The messages of a broadcast share one: `n1→n2, n3 Vote {term: 1}`. */
 export function messageTexts(messages: readonly TraceMessage[], networks: readonly string[]): string[] {
-  return broadcasts(messages).map((all) => {
-    const [{ network, from, to, message }] = all;
-    const where = namesNetworks(networks) ? `${network} ` : "";
-    const receivers = namesText(all.map((one) => endText(one.to)));
-    return `${where}${from === null ? "" : endText(from)}→${receivers} ${formatMessage(message, from, to)}`;
-  });
+  return broadcasts(messages).map((all) => broadcastText(all, networks, " ", "→"));
 }
 
 /** Describes a step in a few sentences for a screen reader. */

@@ -5,6 +5,7 @@
  * A name is a heuristic. In doubt it separates two failures, because a known name would otherwise hide a new bug.
  */
 
+import { literalPattern } from "../../base/text/regexp.ts";
 import { DEADLOCK } from "../../search/finding-names.ts";
 import { isCrashName } from "../failure-names.ts";
 import { nameOfText } from "./error-texts.ts";
@@ -137,6 +138,6 @@ export function simplestOf(cause: Cause, all: readonly Cause[]): string {
 
 /** Returns whether an entry of `--known` covers a name. A `*` stands for any text. */
 export function covers(entry: string, name: string): boolean {
-  const pieces = entry.split("*").map((piece) => piece.replace(/[\\^$.+?()[\]{}|]/g, "\\$&"));
+  const pieces = entry.split("*").map(literalPattern);
   return new RegExp(`^${pieces.join(".*")}$`, "s").test(name);
 }

@@ -7,6 +7,7 @@
  * replaced it, so a branch keeps only its last object, but all its primitive values.
  */
 import type { PartAt } from "../../engine/evaluation/observe.ts";
+import { isObject } from "../../engine/identity/same.ts";
 import type { Parts } from "../../engine/step/stepper.ts";
 import type { LiveLibrary } from "../../spec/model/implementation.ts";
 import { holdsNode } from "./live-state.ts";
@@ -146,8 +147,4 @@ function valueAt({ isAfter, slot, field }: Read, before: Parts, after: Parts): u
 
 function isSameRead(one: Read, other: Read): boolean {
   return one.slot === other.slot && one.field === other.field && one.isAfter === other.isAfter;
-}
-
-function isObject(value: unknown): boolean {
-  return typeof value === "object" && value !== null;
 }

@@ -3,6 +3,7 @@
 import { duration, hang, plural } from "../../../base/text/layout.ts";
 import { inLine, unlikeCommand } from "../../../base/text/printable.ts";
 import { type ConclusionKind, conclusionOf } from "../../../report/conclusion.ts";
+import { storedOf } from "../../../report/counts.ts";
 import type { ReportInput } from "../../../report/formats/report-input.ts";
 
 export const WIDTH = 80;
@@ -33,7 +34,8 @@ export function tableLines({ name, input, why, cached }: TableRow, nameColumns: 
   const start = `${margin}${(fits ? inLine(name) : "").padEnd(nameColumns)}  `;
   if (input === null) return [...above, ...hang(start, why ?? "", WIDTH)];
   const result = `${resultInWords(input)}  `;
-  const size = sizeInWords(input).padStart(RESULT_COLUMNS - result.length);
+  const { count, unit } = storedOf(input.result);
+  const size = plural(count, unit).padStart(RESULT_COLUMNS - result.length);
   const time = cached ? "cached" : duration(input.result.seconds);
   const line = unlikeCommand(`${start}${result}${size}  ${time.padStart(TIME_COLUMNS)}`);
   return [...above, ...(line.length <= WIDTH ? [line] : hang(start, `${result}${size}  ${time}`, WIDTH))];
@@ -52,9 +54,4 @@ const PASSES: Partial<Record<ConclusionKind, string>> = {
 function resultInWords({ run, result }: ReportInput): string {
   const { kind } = conclusionOf(run, result);
   return PASSES[kind] ?? `${kind.replaceAll("-", " ")} as expected`;
-}
-
-function sizeInWords({ result: { states, reduce } }: ReportInput): string {
-  if (reduce?.paths !== undefined) return plural(reduce.paths.done, "case");
-  return reduce?.sets === undefined ? plural(states.distinct, "state") : plural(reduce.sets.stored, "set");
 }

@@ -100,7 +100,10 @@ class IdSetFlow {
     if (target.type === "VariableDeclaration") return this.#intoVariable(target.declarations[0].id, kind);
     if (target.type === "AssignmentPattern") return this.#intoVariable(target.left, kind);
     if (target.type === "ArrayPattern" || target.type === "ObjectPattern") return kind === "family";
-    return target.type !== "Identifier" || this.#readsOf(target).some((read) => this.follow(read, kind));
+    return (
+      target.type !== "Identifier" ||
+      (this.#module.readsOf(target) ?? []).some((read) => this.follow(read, kind))
+    );
   }
 
   #intoField(field: NodeOf<"Property">, given: Kind): boolean {
@@ -160,7 +163,7 @@ class IdSetFlow {
   #marksArgument(callee: Node): boolean {
     const called = this.#module.declaredValueOf(callee);
     if (called === null || !isFunction(called) || called.params.length !== 1) return false;
-    const reads = this.#readsOf(called.params[0]);
+    const reads = this.#module.readsOf(called.params[0]) ?? [];
     const [result, ...others] = resultsOf(called);
     if (reads.length !== 1 || result?.type !== "CallExpression" || others.length > 0) return false;
     const [target, marks] = result.arguments;
@@ -172,15 +175,10 @@ class IdSetFlow {
   #isRanges(object: Node): boolean {
     const parent = this.#module.parentOf(object)!;
     if (parent.type === "VariableDeclarator" && parent.id.type === "Identifier") {
-      const reads = this.#readsOf(parent.id);
+      const reads = this.#module.readsOf(parent.id) ?? [];
       return reads.length > 0 && reads.every((read) => this.#isRanges(read));
     }
     return parent.type === "CallExpression" && TAKES_RANGES.test(propertyName(parent.callee) ?? "");
-  }
-
-  #readsOf(name: Node): Node[] {
-    const references = this.#module.variableOf(name)?.references ?? [];
-    return references.filter((one) => one.isRead()).map(({ identifier }) => identifier as Node);
   }
 }
 

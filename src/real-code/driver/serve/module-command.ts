@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { accessSync, constants, readFileSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { orElse } from "../../../base/errors.ts";
 
 /**
  * Returns the shell command for the option `driver`, which is relative to `directory`. The processes that have the same
@@ -16,24 +17,16 @@ export function shellCommandOf(driver: string, directory: string, shared: string
   return [process.execPath, program, path, compiled].map(quoted).join(" ");
 }
 
+/** A command need not be a valid path, so any error of the file system means no. */
 function isModule(path: string): boolean {
-  const isFile = /\.[cm]?[jt]s$/i.test(path) && succeeds(() => statSync(path).isFile());
-  return isFile && !succeeds(() => isScript(path));
+  const isFile = /\.[cm]?[jt]s$/i.test(path) && orElse(() => statSync(path).isFile(), false);
+  return isFile && !orElse(() => isScript(path), false);
 }
 
 /** Some file systems mark every file as executable. So an executable file is a command only if it has a line `#!`. */
 function isScript(path: string): boolean {
   accessSync(path, constants.X_OK);
   return readFileSync(path, "utf8").startsWith("#!");
-}
-
-/** A command need not be a valid path, so any error of the file system means no. */
-function succeeds(test: () => boolean): boolean {
-  try {
-    return test();
-  } catch {
-    return false;
-  }
 }
 
 function quoted(path: string): string {

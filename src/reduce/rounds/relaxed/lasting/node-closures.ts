@@ -4,6 +4,7 @@
  */
 
 import { addTo, groups } from "../../../../base/maps.ts";
+import { grouped } from "../../../../base/text/layout.ts";
 import type { ObjectionError } from "../../../../engine/objections/objection-error.ts";
 import { unfitSteps } from "../../../reduce-off.ts";
 import { CLOSURE_MAX } from "../../../sets/closure.ts";
@@ -154,7 +155,7 @@ function tooManyRecords(moves: readonly Move[]): ObjectionError {
   const last = moves.reduce((one, other) => (other.target > one.target ? other : one));
   const { name, location } = last.call.instance.action;
   return unfitSteps(
-    `action ${name} gives a node more than ${CLOSURE_MAX.toLocaleString("en-US")} records in one round if a message may arrive repeatedly; if it counts messages, collect their senders in a Set`,
+    `action ${name} gives a node more than ${grouped(CLOSURE_MAX)} records in one round if a message may arrive repeatedly; if it counts messages, collect their senders in a Set`,
     location,
   );
 }
