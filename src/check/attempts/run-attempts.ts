@@ -1,6 +1,7 @@
 /** Searches one model in worker threads, with one plan after another. */
 
 import { writeInternalError } from "../../base/errors.ts";
+import { NOTHING_FOUND, type Objection } from "../../engine/objections/objection.ts";
 import { judged } from "../../report/conclusion.ts";
 import { effortOf, joinedEffort, NO_EFFORT, withEffort } from "../../search/attempt/effort.ts";
 import { objectionOfAttempt, resultOfAttempt, type SearchOutcome } from "../../search/attempt/outcome.ts";
@@ -12,13 +13,12 @@ import {
   withPlan,
 } from "../../search/options.ts";
 import { type Attempted, followPlan } from "../../search/plan/follow-plan.ts";
-import { attemptsOf } from "../../search/plan/next-plan.ts";
+import { attemptsOf, leadsToRefusal } from "../../search/plan/next-plan.ts";
 import { isRefuting, type Plan } from "../../search/plan/plan.ts";
 import type { SearchResult, Unjudged } from "../../search/result.ts";
 import { searchInThreads } from "../../search/search.ts";
 import { resumedPlan, withNewCheckpoint } from "../stored-searches/checkpoints/resumed-plan.ts";
 import { withRefusal } from "./false-ignore.ts";
-import { afterRefuting } from "./refuting.ts";
 
 /**
  * A Set or Map is split by key once it has this many values in one level (fewer under symmetry). A restart costs about as
@@ -97,4 +97,28 @@ function withGivenUp(result: SearchResult, { asked, ignoreOff, givenUp, paths }:
     }),
     ...(asked.skipsIdle && { skipIdle: { ...skipping, deadlockChecked: false } }),
   };
+}
+
+/**
+ * Combines the search for a counterexample with the attempt whose objection it has postponed. Only a trace, an interrupt
+ * or a failure of dscheck replaces a refusal. That search stores no sets, so the earlier counts stay.
+ */
+function afterRefuting(attempt: Attempted<SearchResult>, postponed: SearchResult): Attempted<SearchResult> {
+  const { plan, result } = attempt;
+  const objection = attempt.objection ?? objectionAtLimit(attempt);
+  if (objection?.reason === "nothing-found")
+    return { plan, objection, result: { ...postponed, seconds: result.seconds, method: plan.method } };
+  const { whySlow, ...reduce } = postponed.reduce!;
+  return { plan, objection, result: { ...result, reduce } };
+}
+
+/** A higher limit would not let a refused check pass. So it reports its refusal, and not the limit. */
+function objectionAtLimit({
+  plan,
+  result: { stopped, violations },
+}: Attempted<SearchResult>): Objection | null {
+  if (stopped === null || stopped.by === "interrupt" || violations.length > 0) return null;
+  return leadsToRefusal(plan, NOTHING_FOUND)
+    ? { ...NOTHING_FOUND, because: `it reached the limit on ${stopped.by}` }
+    : null;
 }

@@ -3,11 +3,12 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Objection } from "../../engine/objections/objection.ts";
 import { judged } from "../../report/conclusion.ts";
+import { isTemporal } from "../../report/lasso.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { objectionOfError, resultOfAttempt } from "../../search/attempt/outcome.ts";
 import type { SearchHooks, SearchOptions } from "../../search/options.ts";
 import type { Plan } from "../../search/plan/plan.ts";
-import type { SearchResult } from "../../search/result.ts";
+import type { PropertyResult, SearchResult } from "../../search/result.ts";
 import { NeverLoaded, RefusedSpec, searchInThreads } from "../../search/search.ts";
 import { type ErrorData, thrownFrom } from "../errors/error-data.ts";
 import { neverLoaded, strayError } from "../load/stray-error.ts";
@@ -22,8 +23,10 @@ import type { FailureProgress } from "./failure-progress.ts";
 import { withRefusal } from "./false-ignore.ts";
 import { withObservedReaders, withoutLimitReaders } from "./limit-readers.ts";
 import { runAttempts, type SearchOnce, SPLIT_FROM } from "./run-attempts.ts";
-import { withoutByzantineLiveness } from "./silent-nodes.ts";
 import { withBoundedCheck } from "./unlimited-rounds.ts";
+
+const NEVER_SILENT =
+  "the faulty nodes of byzantineQuorum() never stay silent in the search. Check liveness in a model whose quorums count only honest votes, and this model with --only safety";
 
 export interface Surroundings {
   readonly path: string;
@@ -130,4 +133,17 @@ function refusal(file: string, error: unknown): unknown {
 /** The first worker raises this objection while it loads the spec, so the attempt has no result. */
 export function hasUnlimitedRounds(error: unknown): boolean {
   return error instanceof RefusedSpec && isDeepStrictEqual(error.cause, UNLIMITED_ROUNDS);
+}
+
+/**
+ * The faulty nodes of `byzantineQuorum` always vote in the search, but progress must not depend on their votes. So this
+ * withdraws the temporal properties that hold. A violation stands, because the faulty nodes may also vote.
+ */
+function withoutByzantineLiveness(result: SearchResult, run: RunInfo | null): SearchResult {
+  if (run?.hasByzantineQuorum !== true) return result;
+  const withdrawn = (one: PropertyResult): PropertyResult =>
+    isTemporal(one.kind) && one.verdict === "holds"
+      ? { ...one, verdict: "not-checked", why: NEVER_SILENT }
+      : one;
+  return { ...result, properties: result.properties.map(withdrawn) };
 }

@@ -4,14 +4,15 @@
  */
 import inspector from "node:inspector";
 import { runInThisContext } from "node:vm";
+import { Collection, isKeyed, isRecord, Record } from "immutable";
 import { EXIT, UserError } from "../../base/errors.ts";
 import { specScope } from "../../base/spec-scope.ts";
 import { logLine } from "../../base/text/printable.ts";
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
 import { withSingleAttempts } from "../../engine/identity/comparisons.ts";
 import type { Stepper } from "../../engine/step/stepper.ts";
+import { ModelValue, OrderedId } from "../../spec/values/ids.ts";
 import { show } from "../../spec/values/show.ts";
-import { describeValues } from "./readable-values.ts";
 import type { RealCall } from "./real-calls.ts";
 
 /** A debugger can run any code, so other machines must not reach the inspector. */
@@ -56,4 +57,28 @@ export async function inspectCalls(
 /** Resolves when the line is written. A paused thread would keep it in a buffer. */
 function printLine(line: string): Promise<unknown> {
   return new Promise((resolve) => process.stderr.write(`${logLine(line)}\n`, resolve));
+}
+
+/**
+ * Makes a debugger show the contents of a spec's values, instead of the internal structure of Immutable.js. The debugger
+ * of VS Code calls these methods for the text of an object, and for its children.
+ */
+function describeValues(): void {
+  for (const { prototype } of [Collection, Record, ModelValue, OrderedId])
+    defineMethod(prototype, "debug.description", show);
+  for (const { prototype } of [Collection, Record]) defineMethod(prototype, "debug.properties", childrenOf);
+}
+
+function defineMethod(prototype: object, name: string, resultFor: (value: unknown) => unknown): void {
+  Object.defineProperty(prototype, Symbol.for(name), {
+    value(this: unknown) {
+      return resultFor(this);
+    },
+  });
+}
+
+function childrenOf(value: unknown): object {
+  if (isRecord(value)) return value.toObject();
+  if (isKeyed(value)) return Object.fromEntries([...value].map(([key, item]) => [show(key), item]));
+  return [...(value as Iterable<unknown>)];
 }

@@ -1,13 +1,15 @@
 /** The job that spec-thread.ts starts. It calls a module's functions in order, and answers each call once. */
 
+import { existsSync } from "node:fs";
 import { EXIT } from "../../base/errors.ts";
 import { useTemporaryRoot } from "../../base/os/temporary-directory.ts";
 import { specScope } from "../../base/spec-scope.ts";
 import { beginSpecThread } from "../../search/begin-spec-thread.ts";
 import type { JobPort } from "../../search/threads/protocol.ts";
+import { listenToNotes, type Note } from "../../spec/notes.ts";
 import { errorData } from "../errors/error-data.ts";
 import { fileBeingImported } from "./load-spec.ts";
-import { sendNotes } from "./sent-notes.ts";
+import { locator, sourcePlace } from "./source-map.ts";
 import type { FromThread, SpecThreadData, ThreadAnswer, ThreadCall } from "./spec-thread.ts";
 import { neverLoaded, strayError } from "./stray-error.ts";
 
@@ -63,4 +65,18 @@ function watchThread(port: JobPort<FromThread>): void {
   specScope.defer(() =>
     process.off("uncaughtException", onStray).off("unhandledRejection", onStray).off("beforeExit", onDrained),
   );
+}
+
+/** Passes each note to `send` at once, while the bundle and its source map still exist. note-log.ts receives it. */
+function sendNotes(send: (note: Note) => void): void {
+  listenToNotes((observation) => {
+    if (observation.type === "note") send(inSource(observation.note));
+  });
+}
+
+function inSource(made: Note): Note {
+  const file = made.location?.file;
+  const bundle = file !== undefined && existsSync(`${file}.map`) ? locator(file) : null;
+  const location = sourcePlace(made.location, bundle ?? { locate: (at) => at });
+  return { ...made, message: bundle?.rewrite(made.message) ?? made.message, location };
 }

@@ -1,6 +1,8 @@
 /** Implements `replay()`: validates the options, then replays the steps in a separate thread. */
 
-import { wrongOption } from "../../base/errors.ts";
+import { readFileSync } from "node:fs";
+import { orElse, wrongOption } from "../../base/errors.ts";
+import { callSite } from "../../spec/call-site.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { SpecThread } from "../load/spec-thread.ts";
 import { policyFor, withNotes } from "../notes/conclude.ts";
@@ -8,9 +10,10 @@ import { NoteLog } from "../notes/note-log.ts";
 import { inheritedIn, refuseContainer, withInherited } from "../options/inherited.ts";
 import { checkOptions } from "../options/options.ts";
 import { FILE_FIELDS } from "../options/tla-files.ts";
-import { releaseOfCaller } from "./generated-test.ts";
 import type { Replay, ReplayOptions } from "./replay-options.ts";
 import { scenarioIn } from "./scenario-fields.ts";
+
+const TEST_HEADER = /^\s*\/\/ Written by dscheck (\d+\.\d+\.\d+):/;
 
 const OPTIONS: readonly (keyof ReplayOptions)[] = [
   "nodes",
@@ -62,4 +65,16 @@ export async function replayFor(spec: string | URL, options: ReplayOptions, call
     overridden: [],
     failed: report.trace.at(-1)?.failed ?? [],
   };
+}
+
+/**
+ * Finds the release that generated a test (`--report vitest`). The test asserts the effects of its steps, but passes only
+ * the steps to `replay()`. These may fit several models of a spec, so only the test's header shows which one it is for.
+ * `call` has the stack of a call of `replay()`. A file may have several tests, so the last header before the call counts.
+ */
+function releaseOfCaller(call: Error): string | undefined {
+  const site = callSite(call);
+  if (site === null) return undefined;
+  const lines = orElse(() => readFileSync(site.file, "utf8"), "").split("\n", site.line);
+  return lines.flatMap((line) => TEST_HEADER.exec(line)?.[1] ?? []).at(-1);
 }

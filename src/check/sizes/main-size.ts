@@ -3,6 +3,7 @@
  * and `--reduce` takes over from an ordinary search that will not end.
  */
 import { fitting } from "../options/changes.ts";
+import { exhaustiveOptions } from "../simulate/spent/spent.ts";
 import { findBug } from "./bug-finder.ts";
 import { isLarge, mayEnd } from "./forecast.ts";
 import {
@@ -12,6 +13,7 @@ import {
   holds,
   isSearched,
   onlySafety,
+  optionsOfRow,
   type Row,
   resized,
   type SearchedRow,
@@ -20,8 +22,9 @@ import {
 } from "./row.ts";
 import type { RowRunner } from "./row-runner.ts";
 import type { RunningRow } from "./running-row.ts";
-import { shortened } from "./shortest.ts";
 import { expectedActions, smallerSizes } from "./smaller.ts";
+
+const SHORTEST_WORK_MAX = 20;
 
 /**
  * The forecast of an ordinary search, in seconds, at which `--reduce` begins beside it, and at which it gives way: after
@@ -144,4 +147,15 @@ async function race(
   if (isOutOfMemory(reduced) && isOutOfMemory(own)) reduced = await runner.attempt(row, cancelling);
   if (isSearched(reduced) && (givesWay || stopOf(reduced) === undefined)) return [own, reduced];
   return [reduced, givesWay && !cancelling.aborted ? await runner.start(ordinary.row, cancelling).done : own];
+}
+
+/** Replaces a trace of the bug finder by a shortest one, if an ordinary search with its lowest bounds finds that in time. */
+async function shortened(runner: RowRunner, found: SearchedRow): Promise<SearchedRow> {
+  if (found.role !== "bug-finder") return found;
+  const needed = (await runner.explain(found)).simulation?.exhaustive;
+  if (needed === undefined || !runner.hasTime) return found;
+  const { given, parameters } = exhaustiveOptions(found.run, found.last.repeating, needed);
+  const options = optionsOfRow(runner.asked, { ...given, maxSeconds: undefined }, parameters);
+  const row = await runner.attempt({ role: "smaller", options, workMax: SHORTEST_WORK_MAX });
+  return hasFinding(row) ? (row as SearchedRow) : found;
 }

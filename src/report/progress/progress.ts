@@ -4,12 +4,14 @@
  * line is logged sooner. Until that line, the user cannot see which search is running.
  */
 
-import { bytes, capital, clock, hang, short } from "../../base/text/layout.ts";
-import type { Progress } from "../../search/result.ts";
+import { bytes, capital, clock, hang, listed, short } from "../../base/text/layout.ts";
+import type { EarlierAttempt, Progress } from "../../search/result.ts";
 import { gapsInWords } from "../text/simulation-text.ts";
 import { type StatesLeft, statesLeft } from "./estimate.ts";
 import { repeatText, stageText } from "./found-text.ts";
-import { earlierInWords, restartTexts } from "./restart-text.ts";
+
+/** A shorter attempt has hardly shown its counts. */
+const NOTICED_SECONDS = 2;
 
 const INTERVAL_MS = 200;
 const COLUMNS_MAX = 80;
@@ -259,4 +261,29 @@ function leftOf({ depth, levels, distinct, queued }: Progress): StatesLeft | nul
   const before = levels.reduce((sum, width) => sum + width, 0) - levels[depth];
   const done = Math.min(Math.max(distinct - queued - before, 0), levels[depth]);
   return { low: left.low - done, about: left.about - done, high: left.high - done };
+}
+
+function noticedIn({ earlier = [] }: Progress): EarlierAttempt[] {
+  return earlier.filter(({ seconds }, at) => seconds - (earlier[at - 1]?.seconds ?? 0) >= NOTICED_SECONDS);
+}
+
+/** Words the attempts that a running search has given up. */
+function restartTexts(progress: Progress): string[] {
+  return noticedIn(progress).map((attempt) => {
+    const after = attempt.count === 0 ? "" : ` after ${countText(attempt)}`;
+    const because = attempt.because.replace(/\.$/, "");
+    return `At ${clock(attempt.seconds)}, an attempt ended${after}: ${because}. The search starts again.`;
+  });
+}
+
+/** Returns a line with the highest count of each unit; none if no attempt was noticed. */
+function earlierInWords(progress: Progress): string[] {
+  const counted = noticedIn(progress).filter(({ count }) => count > 0);
+  if (counted.length === 0) return [];
+  const highest = new Map(counted.toSorted((a, b) => a.count - b.count).map((one) => [one.unit, one]));
+  return [`earlier attempts reached ${listed([...highest.values()].map(countText))}`];
+}
+
+function countText({ count, unit }: EarlierAttempt): string {
+  return `${short(count)} ${unit}${count === 1 ? "" : "s"}`;
 }

@@ -4,23 +4,33 @@
  * successors of that instance, and moves to a random one. It keeps only the initial states and the current walk.
  */
 
-import type { Counts, OrderedResult, Team, WalkerResults, WalkOptions } from "../../spec/model/ordered.ts";
+import type {
+  Counts,
+  OrderedResult,
+  Team,
+  WalkerResults,
+  WalkOptions,
+  Write,
+} from "../../spec/model/ordered.ts";
 import type { Frame } from "../compile/frame.ts";
 import { valuesIn } from "../model/sample.ts";
 import type { TlaModel } from "../model/tla-model.ts";
+import { fileName } from "../parameters.ts";
 import { Checks, emptyResult } from "../run/checks.ts";
 import type { Move } from "../run/moves.ts";
 import { OrderedGraph } from "../run/ordered-graph.ts";
 import { LIVE } from "../run/run.ts";
 import { frameOf, type Node, pathTo } from "../run/seen.ts";
+import { stateText } from "../run/state-dump.ts";
+import { callOf } from "../run/trace.ts";
 import { useOf } from "../terms/effects.ts";
 import { LEVEL } from "../terms/level.ts";
+import { areSame } from "../values/order.ts";
 import { type Candidate, type Choice, choicesOf } from "./choices.ts";
 import { Dice, stridesFor } from "./dice.ts";
 import { Inputs } from "./inputs.ts";
 import { walkedOf } from "./merge.ts";
 import { exchangeRegisters, readsAllRegisters } from "./registers.ts";
-import { writeWalk } from "./walk-file.ts";
 
 /** How long one call of `advance` takes steps. */
 const SLICE_MS = 100;
@@ -246,4 +256,23 @@ function sharedCounts(own: Counts, team: Team): Counts {
       return own.diameter;
     },
   };
+}
+
+/** Writes a walk for `-simulate file=`, as a module with a definition for each state. As in TLC, stuttering steps are left out. */
+function writeWalk(tla: TlaModel, walk: readonly Node[], file: string, write: Write): void {
+  const changes = walk.filter(({ parent, values }) => parent === null || !areSame(parent.values, values));
+  write(`---------------- MODULE ${file} -----------------\n`);
+  for (const [at, node] of changes.entries())
+    write(`\\* <${labelOf(tla, node)}>\nSTATE_${at + 1} == \n${stateText(tla.program, node)}\n\n\n`);
+  write(`${"=".repeat(49)}\n`);
+  write();
+}
+
+function labelOf(tla: TlaModel, { move }: Node): string {
+  const init = tla.program.init!;
+  const call = move && callOf(tla, move);
+  const { file, line, column } = move?.action.place ?? init.place;
+  const position = `line ${line}, col ${column}`;
+  const module = fileName(file).replace(/\.tla$/, "");
+  return `${call ? call.name + call.text : "Init"} ${position} to ${position} of module ${module}`;
 }

@@ -14,10 +14,11 @@ import {
   info,
   type Message,
   messageText,
+  moduleOf,
   type OutputStyle,
+  rangeText,
   timestamp,
 } from "./message.ts";
-import { parserMessages } from "./parser.ts";
 import { initialStatesMessage, livenessMessage, progressMessage } from "./progress.ts";
 
 /** As in TLC, progress is printed after three seconds, and then once a minute. */
@@ -99,4 +100,25 @@ export class TlcOutput implements RunningLog {
   #text(messages: readonly Message[]): string {
     return messages.map((message) => messageText(message, this.#style.isTool)).join("");
   }
+}
+
+/**
+ * Returns the output of TLC's parser, SANY. Editors read it for the paths of modules, and for the places of syntax errors.
+ * `modules` are absolute paths. `refusal` is the error that has ended the run, if any.
+ */
+function parserMessages(modules: readonly string[], refusal?: ErrorData): Message[] {
+  const lines = [
+    ...modules.map((file) => `Parsing file ${file}`),
+    ...(refusal ? parserErrorLines(refusal) : []),
+  ];
+  return [
+    info(CODE.parserStart, "Starting SANY..."),
+    info(null, ...lines),
+    info(CODE.parserEnd, "SANY finished."),
+  ];
+}
+
+function parserErrorLines({ code, place, message, isOfConfig }: ErrorData): string[] {
+  if (code !== EXIT.spec || isOfConfig || !place?.file.endsWith(".tla")) return [];
+  return [`Semantic processing of module ${moduleOf(place)}`, "*** Errors: 1", rangeText(place), message];
 }
