@@ -2,14 +2,15 @@
 /** The checks whose results show whether an edit of `specs` is harmless to stored searches. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import { commandsOf } from "../../bench/recorded-reports.js";
 
-const RAFT_LIBRARY = [
-  "specs/raft-library.ts",
-  "--set",
-  "driver=node test/real-code/driver/fixtures/full-raft-driver.mjs none",
-];
+/** The path is absolute, so that the release runs this clone's driver too. */
+const RAFT_DRIVER = fileURLToPath(
+  new URL("../../test/real-code/driver/fixtures/full-raft-driver.mjs", import.meta.url),
+);
+const RAFT_LIBRARY = ["specs/raft-library.ts", "--set", `driver=node "${RAFT_DRIVER}" none`];
 
 /** This driver needs Maven and a JDK. So set ZOOKEEPER_DRIVER to the output of `node examples/drivers/build.js zookeeper 3.9.6`. */
 const { ZOOKEEPER_DRIVER } = process.env;

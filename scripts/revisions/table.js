@@ -24,7 +24,9 @@ const NO_SPEC = /^bugs\/|(^|\/)manifest(\/|\.ts$)/;
  */
 export function specFilesOf(trees) {
   const rows = [...readFileSync(TABLE, "utf8").matchAll(/^ {2}"(.*)",$/gm)].map(([, row]) => revisionOf(row));
-  const formats = readFileSync(join(trees.released, "src/base/formats.ts"), "utf8");
+  // The release can have this module in another folder.
+  const places = ["src/base", "src"].map((folder) => join(trees.released, folder, "formats.ts"));
+  const formats = readFileSync(places.find(existsSync) ?? places[0], "utf8");
   const engine = Number(/ENGINE = (\d+)/.exec(formats)?.[1]);
   const filesIn = (/** @type {string} */ folder) =>
     readdirSync(join(trees.present, "specs", folder), { recursive: true, encoding: "utf8" });
