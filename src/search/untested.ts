@@ -16,6 +16,7 @@ export function noteUntested(engine: Engine, check: Check): void {
   if (check.kind !== "invariant" || engine.model.frontEnd !== null) return;
   noteUnwritten(engine, check);
   noteUnreturned(engine, check);
+  noteLeftOpen(engine, check);
 }
 
 function noteUnwritten(engine: Engine, check: Check): void {
@@ -45,35 +46,41 @@ function variablesReadBy({ model, parts, checks }: Engine, { instances }: Check)
 
 /** A protocol may never answer its writes, so this is no error. */
 function noteUnreturned(engine: Engine, { name, property }: Check): void {
-  const { clientCalls } = engine.parts;
-  const never = clientCalls.unreturned(name);
-  let open = clientCalls.openAtEnd(name);
-  if (never.length === 0 && open.length > 0 && clientCalls.hasUncountedFault)
-    open = supposing(() => openWithoutFaults(new Stepper(engine.values.declared), name)) ?? [];
-  if (never.length > 0)
-    note(
-      "unreturned",
-      name,
-      `No operation of type ${never.join(" or ")} ever returns, so ${name} checks no result of that type. If such operations should return, call returns() where they end`,
-      property!.location,
-    );
-  else if (open.length > 0)
-    note(
-      "unreturned",
-      name,
-      `An operation of type ${open.join(" or ")} is still open in a final state, although no fault has happened, so ${name} checks no result on that path. End the operation there with returns(), timesOut() or fails(), or declare the step that interrupts it as a fault`,
-      property!.location,
-    );
+  const types = engine.parts.clientCalls.unreturned(name);
+  if (types.length === 0) return;
+  note(
+    "unreturned",
+    name,
+    `No operation of type ${types.join(" or ")} ever returns, so ${name} checks no result of that type. If such operations should return, call returns() where they end`,
+    property!.location,
+  );
 }
 
-/** Looks for a behaviour without faults that ends with open operations, and returns their types. */
-function openWithoutFaults(stepper: Stepper, property: string): string[] {
+/** Notes the types of operation that return in some behaviours, and stay open in others. */
+function noteLeftOpen(engine: Engine, { name, property }: Check): void {
+  const { clientCalls } = engine.parts;
+  const unreturned = clientCalls.unreturned(name);
+  const sometimesReturns = (type: string): boolean => !unreturned.includes(type);
+  let types = clientCalls.openAtEnd(name).filter(sometimesReturns);
+  if (types.length > 0 && clientCalls.hasUncountedFault)
+    types = supposing(() => openWithoutFaults(new Stepper(engine.values.declared), name, types)) ?? [];
+  if (types.length === 0) return;
+  note(
+    "left-open",
+    name,
+    `An operation of type ${types.join(" or ")} is still open in a final state, although no fault has happened, so ${name} checks no result on that path. End the operation there with returns(), timesOut() or fails(), or declare the step that interrupts it as a fault`,
+    property!.location,
+  );
+}
+
+/** Looks for a behaviour without faults that ends with open operations of some of `types`, and returns those types. */
+function openWithoutFaults(stepper: Stepper, property: string, types: readonly string[]): string[] {
   const { firstSlot } = [...stepper.model.monitors].find(({ name }) => name === property)!;
   for (const visit of visits(stepper, ({ fault }) => fault === null)) {
     if (visit === null) break;
-    const open = overdueIn(visit.parts[firstSlot] as Monitor);
-    if (open.length > 0 && stepper.deadlocks.standstillIn(visit.parts) === "final")
-      return [...new Set(open.map(typeOf))].sort();
+    const overdue = overdueIn(visit.parts[firstSlot] as Monitor).map(typeOf);
+    const open = types.filter((type) => overdue.includes(type));
+    if (open.length > 0 && stepper.deadlocks.standstillIn(visit.parts) === "final") return open;
   }
   return [];
 }

@@ -115,5 +115,5 @@ test("an operation that is open in a final state gets a note without the check f
     m.final("Done", (s) => s.get(pc) === "done");`;
   const text = specText({ before: BEFORE, model }).replace(/m\.action\("Switch".*/, "");
   const { notes } = await checked(scratch.write("open.ts", text), { deadlock: false });
-  expect(notes).toMatchObject([{ id: "unreturned:Lin" }]);
+  expect(notes).toMatchObject([{ id: "left-open:Lin" }]);
 });

@@ -16,7 +16,7 @@ export interface Clients {
 /** Tries every order of the operations. The cost is exponential in the number of open calls. */
 export function clientsInAnyOrder(m: Model): Clients {
   const operations = m.linearizable("Linearizable", register<number | null>(null));
-  m.accept("unreturned:Linearizable", "a leader that loses its term never answers its open writes");
+  m.accept("left-open:Linearizable", "a leader that loses its term never answers its open writes");
   return {
     call: (s, { client, isRead }) =>
       operations.call(s, client, isRead ? { type: "read" } : { type: "write", value: client }),

@@ -32,7 +32,15 @@ export function policyFor(file: string, given: GivenNotePolicy | undefined): Not
 }
 
 /** The kinds of doubts that say that a pass has not tested something. */
-const UNTESTED = ["never-enabled", "vacuous", "no-property", "unwritten", "constraint", "unreturned"];
+const UNTESTED = [
+  "never-enabled",
+  "vacuous",
+  "no-property",
+  "unwritten",
+  "constraint",
+  "unreturned",
+  "left-open",
+];
 
 /** If there are several doubts, the first of these codes decides. */
 const CODES = [EXIT.stopped, EXIT.spec, EXIT.system, EXIT.unreached];

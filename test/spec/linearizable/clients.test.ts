@@ -6,6 +6,7 @@ import {
   type BlockingObject,
   keyValueStore,
   type Model,
+  type Operations,
   register,
   type State,
   value,
@@ -134,7 +135,11 @@ describe("a type of operation that never returns", () => {
 });
 
 describe("an operation that is open in a final state", () => {
-  type Skip = (m: Model, skip: (s: State) => State | false) => void;
+  type Skip = (
+    m: Model,
+    skip: (s: State) => State | false,
+    ops: Operations<typeof READ | typeof WRITE, number>,
+  ) => void;
 
   /** A read returns on one path. `declare` adds another path, which ends without a return. */
   function notesWith(declare: Skip): string[] {
@@ -143,7 +148,7 @@ describe("an operation that is open in a final state", () => {
       const phase = m.cell("phase", "idle");
       m.action("Ask", (s) => s.get(phase) === "idle" && ops.call(s, "c", READ).set(phase, "asked"));
       m.action("Answer", (s) => s.get(phase) === "asked" && ops.returns(s, "c", 0).set(phase, "done"));
-      declare(m, (s) => s.get(phase) === "asked" && s.set(phase, "done"));
+      declare(m, (s) => s.get(phase) === "asked" && s.set(phase, "done"), ops);
       m.final("Done", (s) => s.get(phase) === "done");
     });
     notesMade();
@@ -157,13 +162,13 @@ describe("an operation that is open in a final state", () => {
   };
 
   test("gets a note, also beside a fault", () => {
-    expect(notesWith((m, skip) => m.action("FromCache", skip))).toEqual(["unreturned:L"]);
+    expect(notesWith((m, skip) => m.action("FromCache", skip))).toEqual(["left-open:L"]);
     expect(
-      notesWith((m, skip) => {
+      notesWith((m, skip, ops) => {
         m.action("FromCache", skip);
-        counted(m, skip);
+        counted(m, skip, ops);
       }),
-    ).toEqual(["unreturned:L"]);
+    ).toEqual(["left-open:L"]);
   });
 
   test("gets a note beside a fault without a budget", () => {
@@ -171,7 +176,16 @@ describe("an operation that is open in a final state", () => {
       m.action("FromCache", skip);
       m.action("Drop", skip, { fault: "loss" });
     };
-    expect(notesWith(both)).toEqual(["unreturned:L"]);
+    expect(notesWith(both)).toEqual(["left-open:L"]);
+  });
+
+  test("has its own note, so that a spec can accept it and still learn of a type that never returns", () => {
+    const both: Skip = (m, skip, ops) => {
+      const writes = m.budget("writes", 1);
+      m.action("FromCache", skip);
+      m.action("Write", (s) => ops.call(s.spend(writes), "d", WRITE));
+    };
+    expect(notesWith(both).sort()).toEqual(["left-open:L", "unreturned:L"]);
   });
 
   test("gets none if a fault has interrupted it", () => {

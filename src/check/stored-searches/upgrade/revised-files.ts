@@ -94,7 +94,7 @@ export const REVISED_FILES: readonly string[] = [
   "raft/handlers.ts a3fd20e656baa6d7 aecb0eeef27a2c74 55f69250b9c0e6eb@14 103872aaea36e2f1@15 126e7a974362dd8d@16 3d4956a39d35404d@17 a3fd20e656baa6d7@18",
   "raft/histories.ts c52285a007ee2718 dacb4a826ca5f782 096d6bc83737f5a0@16 c52285a007ee2718@18",
   "raft/library.ts a37d5072a4c623ea c6642307af8f1255 31857d542d1ed491@13 5b63a4321d8f32d6@14 a37d5072a4c623ea@18",
-  "raft/library/clients.ts 8e3884a78e777f98 9a415488b7b5a9ba 9229635b1183b2e7@18",
+  "raft/library/clients.ts 9893dd7d7cb9d7f9 93f59f8c919c2fe9 9229635b1183b2e7@18",
   "raft/library/early.ts cc6fb465c6003e41 5f9fb0b98a62d9a1 f03d8703794896ff@14 1a3f9c9779460c8c@18",
   "raft/library/faults.ts d4c36c69f6985d9d 90bd99d0b7d0b44c 0a7159451d24b3fb@14 d4c36c69f6985d9d@18",
   "raft/library/goals.ts 285aa336e76a67c7 1555f6b892cb0eb0 4970bbac4aefbbda@18 e185b47311184a7c@18 285aa336e76a67c7@18",
