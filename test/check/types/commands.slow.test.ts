@@ -173,7 +173,14 @@ export default defineConfig({ types: "${types}", checks: [{ spec: "ping.ts", exp
       { cached: true, asExpected: false, types: { mode: "error" } },
       { asExpected: true },
     ]);
-    expect(repository.read("dscheck-report/junit.xml")).toContain('failures="1"');
+    // The spec writes the field on one line, and reads it on the next. Each type error is a doubt.
+    const failed = repository
+      .read("dscheck-report/junit.xml")
+      .matchAll(/<testcase name="([^"]*)".*\s*<failure/g);
+    expect(Array.from(failed, ([, name]) => name)).toEqual([
+      "doubt types:ping.ts:11",
+      "doubt types:ping.ts:12",
+    ]);
     expect(repository.ci(["--no-cache", "--base", "HEAD", "--changed-only"]).code).toBe(1);
   });
 
