@@ -64,14 +64,14 @@ export function closes(
   { kind, name }: Pick<Note, "kind" | "name">,
 ): boolean {
   if (result.failure !== null) return false;
-  const hasProperty = result.properties.some(({ verdict }) => verdict !== "not-checked");
+  const tested = result.properties.filter(({ verdict }) => verdict !== "not-checked");
   // Deadlocks and assertions are enough only if the spec has nothing else to test.
   const hasOthers = run.declared.properties.length === 0 && (run.deadlockChecked || run.hasAssertions);
-  if (!hasProperty && !hasOthers) return false;
+  if (tested.length === 0 && !hasOthers) return false;
   // With any number of rounds, an added behaviour may take an action that the spec never enables. A premise has a real trace.
   const isExact = run.unlimitedRounds === undefined || (result.reduce?.rounds?.added ?? []).length === 0;
   if (kind === "never-enabled") return isExact && (result.coverage.actions[name]?.enabled ?? 0) > 0;
-  if (kind === "no-property") return hasProperty;
+  if (kind === "no-property") return tested.some((one) => name !== "temporal" || isTemporal(one.kind));
   const verdict = result.properties.find((property) => property.name === name)?.verdict;
   return verdict === "violated" || (verdict === "holds" && judgementOf(result).sawAll);
 }

@@ -66,6 +66,17 @@ test("ci names the properties that no check covers, also from cached results", {
   expect([totals.cached, uncovered]).toEqual([2, [{ spec: "spec.ts", properties: ["NeverDone"] }]]);
 });
 
+test("a check that asks for temporal properties fails, unless some check of its spec tests one", () => {
+  const after = `${FINAL} if (p.tries > 1) { ${ANSWERED} }`;
+  const larger = { parameters: { tries: 2 } };
+  configure({ only: "temporal" }, { ...larger, only: "safety" });
+  expect(run(after, "ci")).toEqual([1, expect.stringContaining("[no-property:temporal]")]);
+  configure({ only: "temporal" }, larger);
+  expect(run(after, "ci")[0]).toBe(0);
+  configure({ simulate: true, requireProgress: true, maxStates: 50 });
+  expect(run(after, "ci")[0]).toBe(0);
+});
+
 const HUGE = `${FINAL} const count = m.cell("count", 0);
   m.action("Count", { by: [0, 1] }, (s, { by }) => s.spend(tries).update(count, (n) => n + by));`;
 

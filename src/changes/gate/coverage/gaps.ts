@@ -16,7 +16,9 @@ export function mayClose(other: CiRow, row: CiRow): boolean {
 }
 
 function closerOf(gap: Gap, row: CiRow, others: readonly CiRow[]): CiRow | undefined {
-  return others.find((other) => mayClose(other, row) && other.input !== null && closes(other.input, gap));
+  // A check with `requireProgress` also tests invariants, so it may be configured before the spec has a temporal property.
+  const needed = gap.kind === "no-property" && row.only !== "temporal" ? { ...gap, name: "all" } : gap;
+  return others.find((other) => mayClose(other, row) && other.input !== null && closes(other.input, needed));
 }
 
 export function openGaps(row: CiRow, others: readonly CiRow[]): ReportedNote[] {
