@@ -5,7 +5,7 @@ import { REDUCTIONS as ZAB_REDUCTIONS } from "../specs/zab/reductions.ts";
 import { firstDifference, hasSameShortcuts } from "../src/check/compare/first-difference.ts";
 import { evaluateAction } from "../src/engine/evaluation/evaluate-spec.ts";
 import { messagesFor, productOf } from "../src/engine/evaluation/instances.ts";
-import { causesOf, type Failure } from "../src/engine/step/causes.ts";
+import { causesOf, type FailedCall } from "../src/engine/step/causes.ts";
 import { mainCauses, withCauses } from "../src/engine/step/ranking.ts";
 import { boundText } from "../src/engine/step/step-text.ts";
 import { type Parts, readerOf, Stepper, type Successor } from "../src/engine/step/stepper.ts";
@@ -114,7 +114,11 @@ function replayed(stepper: Stepper, { trace }: ReportedViolation): Successor[] {
   });
 }
 
-function failureOf(stepper: Stepper, { kind, property, instance }: ReportedViolation, last: Parts): Failure {
+function failureOf(
+  stepper: Stepper,
+  { kind, property, instance }: ReportedViolation,
+  last: Parts,
+): FailedCall {
   if (kind === "invariant" || kind === "step") {
     const of = stepper.model.properties.find(({ name }) => name === property)!;
     const bound = productOf(of.bindings).find((one) => boundText(one, of) === instance)!;

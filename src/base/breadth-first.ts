@@ -2,7 +2,7 @@
  * The queue and the visited set of a small breadth-first search in one thread. The caller adds the initial states,
  * iterates, and adds the successors of each state inside the loop. The search of a check has its own tables.
  */
-export class BreadthFirst<State> {
+export class BreadthFirstQueue<State> {
   readonly #indexes = new Map<string, number>();
   #nextLevel: State[] = [];
 

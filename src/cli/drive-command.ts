@@ -4,7 +4,7 @@ import { EXIT, wrongOption } from "../base/errors.ts";
 import { interruptible } from "../base/os/interrupt.ts";
 import { columns, hang } from "../base/text/layout.ts";
 import { printable } from "../base/text/printable.ts";
-import type { Arguments } from "../check/command-line/arguments.ts";
+import type { CommandArguments } from "../check/command-line/arguments.ts";
 import { notePolicyIn } from "../check/command-line/raw-options.ts";
 import { documentText, paint, print, width } from "../check/command-line/terminal.ts";
 import { type OnNote, SpecThread } from "../check/load/spec-thread.ts";
@@ -15,7 +15,7 @@ import { notesText } from "../report/text/notes-text.ts";
 
 const EXIT_CODES = { reproduced: EXIT.invariant, "not reproduced": EXIT.ok, "cannot follow": EXIT.mismatch };
 
-export async function driveCommand(given: Arguments, json: boolean): Promise<number> {
+export async function driveCommand(given: CommandArguments, json: boolean): Promise<number> {
   const [driver, map, violation] = ["driver", "map", "violation"].map(
     (name) => given.values.get(name)?.[0] ?? null,
   );

@@ -10,7 +10,7 @@
 import { EXIT, InternalError, writeInternalError, wrongOption } from "../base/errors.ts";
 import { exitOnInterrupt } from "../base/os/interrupt.ts";
 import { withThreadPoolAwake } from "../base/os/thread-pool.ts";
-import type { Arguments } from "../check/command-line/arguments.ts";
+import type { CommandArguments } from "../check/command-line/arguments.ts";
 import { jsonText, print, warn } from "../check/command-line/terminal.ts";
 import type { Command } from "../check/options/option-table.ts";
 
@@ -76,7 +76,7 @@ async function run(words: readonly string[]): Promise<number> {
   return runCommand(await withSingleProperties(located), json);
 }
 
-type RunCommand = (given: Arguments, json: boolean) => Promise<number>;
+type RunCommand = (given: CommandArguments, json: boolean) => Promise<number>;
 
 /** Each function imports only the module of its command. */
 const COMMANDS: Readonly<Record<Exclude<Command, "tlc">, () => Promise<RunCommand>>> = {

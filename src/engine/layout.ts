@@ -16,7 +16,7 @@ const WORD_BITS = 31;
 /** The initial bit width of a state variable. */
 const FIRST_BITS = 6;
 
-export interface Layout {
+export interface VectorLayout {
   readonly wordCount: number;
   /** By slot: the word that holds its part id, and the shift and mask within that word. */
   readonly wordOf: Int32Array;
@@ -110,7 +110,7 @@ function bitsNeeded(count: number): number {
   return bits;
 }
 
-export function layoutFor(model: Model, bits: Int32Array): Layout {
+export function layoutFor(model: Model, bits: Int32Array): VectorLayout {
   const wordOf = new Int32Array(model.slotCount);
   const shiftOf = new Int32Array(model.slotCount);
   const maskOf = new Int32Array(model.slotCount);
@@ -162,7 +162,7 @@ export function unpackerOf({
   wordOf,
   shiftOf,
   maskOf,
-}: Layout): (words: Int32Array) => Int32Array {
+}: VectorLayout): (words: Int32Array) => Int32Array {
   const slotsIn = Array.from({ length: wordCount }, (): number[] => []);
   for (const [slot, word] of wordOf.entries()) slotsIn[word].push(slot);
   const last = new Int32Array(wordCount);
@@ -179,7 +179,7 @@ export function unpackerOf({
 }
 
 /** Serializes a layout: the word count of a state, then the word, shift and mask of each slot. */
-export function placesOf({ wordCount, wordOf, shiftOf, maskOf }: Layout): number[] {
+export function placesOf({ wordCount, wordOf, shiftOf, maskOf }: VectorLayout): number[] {
   return [wordCount, ...Array.from(wordOf, (word, at) => [word, shiftOf[at], maskOf[at]]).flat()];
 }
 
@@ -188,7 +188,7 @@ export function placesWords(slotCount: number): number {
 }
 
 /** The inverse of `placesOf`. */
-export function layoutIn([wordCount, ...places]: readonly number[]): Layout {
+export function layoutIn([wordCount, ...places]: readonly number[]): VectorLayout {
   const column = (at: number): Int32Array => Int32Array.from(places.filter((_, n) => n % 3 === at));
   return { wordCount: wordCount, wordOf: column(0), shiftOf: column(1), maskOf: column(2) };
 }

@@ -4,7 +4,7 @@
  * share inner pairs (Laarman, van de Pol, Weber, "Parallel recursive state compression for free", SPIN 2011).
  */
 
-import { type Layout, unpackerOf } from "./layout.ts";
+import { unpackerOf, type VectorLayout } from "./layout.ts";
 import { CONTROL, headerOf, type SharedMemory } from "./store/memory.ts";
 import { hashPair, PairTable } from "./store/pair-table.ts";
 import type { Transitions } from "./transitions/transitions.ts";
@@ -51,7 +51,7 @@ export class StateTable {
     this.roots.chunk = this.inner.chunk = this.#memory.control[CONTROL.chunk];
   }
 
-  #layOut(layout: Layout): void {
+  #layOut(layout: VectorLayout): void {
     this.wordCount = layout.wordCount;
     this.wordOf = layout.wordOf;
     this.shiftOf = layout.shiftOf;
@@ -179,7 +179,7 @@ export class StateTable {
    * checkpoint's `layout` differs from the current one. Returns false if they do not fit. Runs in the serial section.
    */
   restore(
-    layout: Layout,
+    layout: VectorLayout,
     { innerPairs, rootPairs, slots }: { innerPairs: number; rootPairs: number; slots: number },
   ): boolean {
     const { roots, inner } = this;
@@ -187,12 +187,12 @@ export class StateTable {
     return roots.restore(rootPairs, slots) && inner.restore(inner.idCount || innerPairs, slots);
   }
 
-  #isLaidOut({ wordCount, wordOf, shiftOf, maskOf }: Layout): boolean {
+  #isLaidOut({ wordCount, wordOf, shiftOf, maskOf }: VectorLayout): boolean {
     const own = [this.wordCount, this.wordOf, this.shiftOf, this.maskOf];
     return [wordCount, wordOf, shiftOf, maskOf].join(";") === own.join(";");
   }
 
-  #rewriteFrom(layout: Layout, innerPairs: number, rootPairs: number, slots: number): boolean {
+  #rewriteFrom(layout: VectorLayout, innerPairs: number, rootPairs: number, slots: number): boolean {
     const { roots, inner } = this;
     const read = readerOf(layout, roots.pairs.slice(0, 2 * rootPairs), inner.pairs.slice(0, 2 * innerPairs));
     inner.reset(slots);
@@ -244,7 +244,7 @@ function idIn(table: PairTable, left: number, right: number, stores: boolean): n
 
 /** Returns a function that reads a state's part ids from tables that were filled under the given layout. */
 export function readerOf(
-  layout: Layout,
+  layout: VectorLayout,
   states: Int32Array,
   innerPairs: Int32Array,
 ): (state: number, ids: Int32Array) => void {

@@ -23,13 +23,13 @@ import { PHASE } from "../search/phase.ts";
 import { leadsToRefusal } from "../search/plan/next-plan.ts";
 import { isForAnyRounds, type Plan } from "../search/plan/plan.ts";
 import type { Obstacles, PropertyResult } from "../search/result.ts";
-import type { Outcomes } from "../search/result-data.ts";
+import type { SearchData } from "../search/result-data.ts";
 import type { WorkerProgram } from "../search/worker.ts";
 import { EvaluationError, isImpurity, RuleError } from "../spec/errors.ts";
 import { isTemporal, type RoundsDefinition } from "../spec/model/definitions.ts";
 import type { Model } from "../spec/model/model.ts";
 import { noInitialState } from "../spec/model/wording.ts";
-import { Growth } from "./advice/growth.ts";
+import { EndlessGrowth } from "./advice/growth.ts";
 import { Slowness } from "./advice/slowness.ts";
 import { watchForPaths } from "./paths/turns.ts";
 import { breaksRounds, OF_ROUNDS, unfitSteps, whyNotReduced } from "./reduce-off.ts";
@@ -96,7 +96,7 @@ export class ReducedProgram {
     control[REDUCE.hasBegun] = 1;
     control[REDUCE.hasRounds] = Number(definition !== null);
     const watched = this.#plan.givenUp.rounds?.property === undefined ? definition : model.roundsDefinition;
-    const growth = new Growth(model, options, relaxation !== null);
+    const growth = new EndlessGrowth(model, options, relaxation !== null);
     const slowness = new Slowness(engine, reporter.growing, growth);
     this.#watchers = {
       onSize:
@@ -267,7 +267,7 @@ export class ReducedProgram {
     throw new Error(`${finding} after the reduced search`);
   }
 
-  #outcomes(): Outcomes {
+  #outcomes(): SearchData {
     const { resultData, audit } = this.#context;
     const outcomes = resultData.outcomes({ growing: "", storedBytes: 0, isOnDisk: false, ...audit.outcomes });
     const checked = outcomes.properties.map((one) => ({ ...one, verdict: this.#verdictOf(one) }));

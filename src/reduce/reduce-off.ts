@@ -1,6 +1,6 @@
 /** The objections of `--reduce`, and the reasons why it does not apply to a model. */
 
-import type { Reason } from "../engine/objections/objection.ts";
+import type { ObjectionReason } from "../engine/objections/objection.ts";
 import { ObjectionError } from "../engine/objections/objection-error.ts";
 import type { SearchOptions } from "../search/options.ts";
 import type { SourceLocation } from "../spec/call-site.ts";
@@ -10,7 +10,7 @@ import { isTargeted } from "../spec/selection.ts";
 import { hasOutboxes, nodeSetsOf } from "./sets/components.ts";
 
 /** The objections that a spec raises by breaking a condition of `m.rounds`. */
-export const OF_ROUNDS: readonly Reason[] = [
+export const OF_ROUNDS: readonly ObjectionReason[] = [
   "breaks-rounds",
   "stale-effect",
   "too-many-rounds",

@@ -10,9 +10,9 @@ import {
   commonEnds,
   commonItems,
   copiesIn,
-  type Entries,
   fieldText,
   format,
+  type ItfEntries,
   listItems,
   type MESSAGE_WORDS,
   mapEntries,
@@ -40,9 +40,9 @@ export interface SetChange {
   readonly positions?: { readonly added: readonly number[]; readonly removed: readonly number[] };
 }
 
-export type Change = ValueChange | SetChange;
+export type StateChange = ValueChange | SetChange;
 
-export function isSetChange(change: Change): change is SetChange {
+export function isSetChange(change: StateChange): change is SetChange {
   return "added" in change;
 }
 
@@ -67,7 +67,7 @@ export type ListChanges = Readonly<
   Record<string, { readonly added: readonly ItemAt[]; readonly removed: readonly ItemAt[] }>
 >;
 
-export function listChangesIn(changes: readonly Change[]): ListChanges {
+export function listChangesIn(changes: readonly StateChange[]): ListChanges {
   const found: Record<string, ListChanges[string]> = {};
   for (const change of changes) {
     if (!isSetChange(change) || change.positions === undefined) continue;
@@ -81,7 +81,11 @@ export function listChangesIn(changes: readonly Change[]): ListChanges {
 }
 
 /** Returns all changes between two states. The variables in `networks` have their keys printed as `from->to`. */
-export function changesOf(before: ItfState, after: ItfState, networks: readonly string[] = []): Change[] {
+export function changesOf(
+  before: ItfState,
+  after: ItfState,
+  networks: readonly string[] = [],
+): StateChange[] {
   return allChanges(before, after, networks, compareItems);
 }
 
@@ -90,7 +94,7 @@ export function changesByPosition(
   before: ItfState,
   after: ItfState,
   networks: readonly string[] = [],
-): Change[] {
+): StateChange[] {
   return withoutLibrary(() => allChanges(before, after, networks, comparePositions));
 }
 
@@ -100,7 +104,7 @@ function allChanges(
   networks: readonly string[],
   lists: CompareLists,
   isExplained: (network: string, part: NetworkPart) => boolean = () => false,
-): Change[] {
+): StateChange[] {
   return Object.keys({ ...before, ...after }).flatMap((name) =>
     networks.includes(name)
       ? partsOf(name, before, after)
@@ -117,7 +121,7 @@ export function changesBesideMessages(
   networks: readonly string[],
   messages: Pick<TraceStep, (typeof MESSAGE_WORDS)[number]>,
   byPosition = false,
-): Change[] {
+): StateChange[] {
   const lists = byPosition ? comparePositions : compareItems;
   const sent = [...messages.sent, ...messages.doubled];
   const taken = [...messages.received, ...messages.discarded, ...messages.lost];
@@ -187,14 +191,14 @@ function accountedFor(
   return [...left.values()].every((count) => count === 0);
 }
 
-type CompareLists = (path: string, before: readonly Itf[], after: readonly Itf[]) => Change[];
+type CompareLists = (path: string, before: readonly Itf[], after: readonly Itf[]) => StateChange[];
 
 function compare(
   path: string,
   before: Itf | undefined,
   after: Itf | undefined,
   lists: CompareLists,
-): Change[] {
+): StateChange[] {
   if (before === undefined || after === undefined) return before === after ? [] : [{ path, before, after }];
   if (same(before, after)) return [];
   const [oldMap, newMap] = [entriesBeside(before, after), entriesBeside(after, before)];
@@ -224,7 +228,7 @@ const ROW_ITEMS_MAX = 16;
  * Compares a library's lists strictly by position, because equal entries of a log are still different entries. A short
  * list of plain values is usually a set of nodes, or has an item for each node, so its indexes would only confuse.
  */
-function compareInView(path: string, before: readonly Itf[], after: readonly Itf[]): Change[] {
+function compareInView(path: string, before: readonly Itf[], after: readonly Itf[]): StateChange[] {
   const items = [...before, ...after];
   if (items.length <= ROW_ITEMS_MAX && items.every((item) => item === null || typeof item !== "object"))
     return [{ path, before, after }];
@@ -235,13 +239,18 @@ function compareInView(path: string, before: readonly Itf[], after: readonly Itf
 }
 
 /** Returns a map's entries, or null. The TLA+ value `<<>>` is treated as an empty map if `other` is a map. */
-function entriesBeside(value: Itf, other: Itf): Entries | null {
+function entriesBeside(value: Itf, other: Itf): ItfEntries | null {
   const isEmpty = notation() !== undefined && listItems(value)?.length === 0 && mapEntries(other) !== null;
   return isEmpty ? [] : mapEntries(value);
 }
 
-function compareMaps(path: string, before: Entries, after: Entries, lists: CompareLists): Change[] {
-  const valueIn = (entries: Entries, key: Itf) => entries.find(([other]) => same(key, other))?.[1];
+function compareMaps(
+  path: string,
+  before: ItfEntries,
+  after: ItfEntries,
+  lists: CompareLists,
+): StateChange[] {
+  const valueIn = (entries: ItfEntries, key: Itf) => entries.find(([other]) => same(key, other))?.[1];
   const at = (key: Itf): string => `${path}[${format(key)}]`;
   const added = after.filter(([key]) => valueIn(before, key) === undefined);
   return [
@@ -254,8 +263,8 @@ function compareMaps(path: string, before: Entries, after: Entries, lists: Compa
  * Compares two lists by position, ignoring their common prefix and suffix. If the list changed like a queue, reports
  * only the items that left at the front and those that were added at the end.
  */
-function comparePositions(path: string, before: readonly Itf[], after: readonly Itf[]): Change[] {
-  const compareFrom = (start: number, old: readonly Itf[], now: readonly Itf[]): Change[] =>
+function comparePositions(path: string, before: readonly Itf[], after: readonly Itf[]): StateChange[] {
+  const compareFrom = (start: number, old: readonly Itf[], now: readonly Itf[]): StateChange[] =>
     (old.length > now.length ? old : now).flatMap((_, n) =>
       compare(`${path}[${position(start + n)}]`, old[n], now[n], comparePositions),
     );
@@ -272,7 +281,7 @@ function comparePositions(path: string, before: readonly Itf[], after: readonly 
  * Reports the removed, added and replaced items of a list. Uses `comparePositions` instead if no item has shifted, or
  * if the lists are equally long and comparing by position needs no more entries.
  */
-function compareItems(path: string, before: readonly Itf[], after: readonly Itf[]): Change[] {
+function compareItems(path: string, before: readonly Itf[], after: readonly Itf[]): StateChange[] {
   const removed: number[] = [];
   const added: number[] = [];
   const replaced: number[] = [];

@@ -1,11 +1,11 @@
 /** Says in sentences how a step of a counterexample differs in a correct version of the spec (check/compare). */
 
 import type {
-  Comparison,
+  DisablingValue,
   EffectDifference,
   Itf,
-  Obstacle,
   StepChange,
+  TraceComparison,
   TraceMessage,
   TraceStep,
 } from "../engine/step/trace.ts";
@@ -17,7 +17,7 @@ const VALUE_LENGTH_MAX = 70;
 /** Further effects are stated only while the sentences stay within this many characters. */
 const EFFECTS_LENGTH_MAX = 240;
 
-export function comparisonSentences(comparison: Comparison, trace: readonly TraceStep[]): string[] {
+export function comparisonSentences(comparison: TraceComparison, trace: readonly TraceStep[]): string[] {
   if ("failure" in comparison) return [`The comparison with another version failed: ${comparison.failure}.`];
   if ("sharedWith" in comparison)
     return [`This failure does not need the variant's change: ${comparison.sharedWith} has it too.`];
@@ -40,7 +40,7 @@ export function comparisonSentences(comparison: Comparison, trace: readonly Trac
   return [opening, ...stated, origin];
 }
 
-function obstacleText(obstacle: Obstacle | undefined): string {
+function obstacleText(obstacle: DisablingValue | undefined): string {
   if (obstacle === undefined) return "";
   const values = `${format(obstacle.enabling)} instead of ${format(obstacle.value)}`;
   return values.length > VALUE_LENGTH_MAX ? "" : `, but could if ${obstacle.what} were still ${values}`;

@@ -3,10 +3,10 @@ import type { Itf } from "../engine/step/trace.ts";
 import { type Notation, notation } from "./notation.ts";
 
 export type ItfFields = { readonly [field: string]: Itf };
-export type Entries = readonly (readonly [Itf, Itf])[];
+export type ItfEntries = readonly (readonly [Itf, Itf])[];
 
-export function mapEntries(value: Itf): Entries | null {
-  return special(value, "#map") as Entries | null;
+export function mapEntries(value: Itf): ItfEntries | null {
+  return special(value, "#map") as ItfEntries | null;
 }
 
 export function setMembers(value: Itf): readonly Itf[] | null {

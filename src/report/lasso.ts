@@ -1,11 +1,11 @@
 /**
  * Describes a lasso, the counterexample to a temporal property: its loop, and why the loop is fair. If the behaviour
- * stops (stutters forever), `loopTo` is the last step itself; see `Ending`.
+ * stops (stutters forever), `loopTo` is the last step itself; see `LassoLoop`.
  */
 
 import { groups } from "../base/maps.ts";
 import { listed, plural } from "../base/text/layout.ts";
-import type { Ending, FairProcess, Violation } from "../engine/step/trace.ts";
+import type { FairProcess, LassoLoop, Violation } from "../engine/step/trace.ts";
 import type { PropertyResult } from "../search/result.ts";
 
 /** Whether a property is about whole behaviours, so that no single state or step can violate it. */
@@ -14,12 +14,12 @@ export function isTemporal(kind: PropertyResult["kind"]): boolean {
 }
 
 /** Whether the loop has steps; false if the behaviour stops. `last` is the number of the last step. */
-export function repeats({ loopTo }: Ending, last: number): boolean {
+export function repeats({ loopTo }: LassoLoop, last: number): boolean {
   return loopTo < last;
 }
 
 /** Describes the loop: `steps 2 to 4 can repeat forever`, or `the system may stop after step 3`. */
-export function loopText(ending: Ending, last: number): string {
+export function loopText(ending: LassoLoop, last: number): string {
   const first = ending.loopTo + 1;
   if (!repeats(ending, last))
     return `the system may stop ${last === 0 ? "in its initial state" : `after step ${last}`}`;
@@ -29,7 +29,7 @@ export function loopText(ending: Ending, last: number): string {
 }
 
 /** Returns the line to print after the last step: `back to the state after step 1`. */
-export function afterLast(ending: Ending, last: number): string {
+export function afterLast(ending: LassoLoop, last: number): string {
   if (!repeats(ending, last)) return "the system may stay in this state forever";
   return ending.loopTo === 0 ? "back to the initial state" : `back to the state after step ${ending.loopTo}`;
 }
@@ -52,7 +52,7 @@ const STEPS_MAX = 4;
  * Returns a row for each fair action instance. Instances that are sometimes enabled but never taken come first, because
  * they explain the lack of progress. The instances of an action that are never enabled share a row.
  */
-export function fairRows({ fair }: Ending): FairRow[] {
+export function fairRows({ fair }: LassoLoop): FairRow[] {
   const enabled = fair.filter(({ isNeverPossible }) => isNeverPossible !== true);
   const disabled = fair.filter(({ isNeverPossible }) => isNeverPossible === true);
   const sorted = [
@@ -94,7 +94,7 @@ function whyFair(group: readonly FairProcess[]): string {
 export function lassoSentences(
   named: string,
   kind: PropertyResult["kind"],
-  ending: Ending,
+  ending: LassoLoop,
   last: number,
 ): string[] {
   return [stays(named, kind, ending, last), passedOver(ending)].filter((text) => text !== "");
@@ -109,7 +109,7 @@ export function fairnessSentences({ property, missingFairness: actions }: Violat
   ];
 }
 
-function stays(named: string, kind: PropertyResult["kind"], ending: Ending, last: number): string {
+function stays(named: string, kind: PropertyResult["kind"], ending: LassoLoop, last: number): string {
   const { loopTo, dueAt } = ending;
   switch (kind) {
     case "eventually":
@@ -126,7 +126,7 @@ function stays(named: string, kind: PropertyResult["kind"], ending: Ending, last
 }
 
 /** Names the actions that are sometimes enabled but never taken. */
-function passedOver({ fair }: Ending): string {
+function passedOver({ fair }: LassoLoop): string {
   const never = fair.filter((one) => !isTaken(one) && one.isNeverPossible !== true);
   const [first, ...others] = never;
   if (first === undefined) return "";

@@ -11,7 +11,7 @@ import type { Itf, ReadValue, Violation } from "../engine/step/trace.ts";
 import { fieldText, format, listItems, mapEntries, recordFields, same } from "./itf.ts";
 import { isOfView } from "./library.ts";
 import { notation, position } from "./notation.ts";
-import type { Declared } from "./run-info.ts";
+import type { DeclaredModel } from "./run-info.ts";
 
 /** A value in one state. */
 export interface CellPart {
@@ -23,7 +23,7 @@ export interface CellPart {
 }
 
 /** Two parts are the values before and after the last step. A cell beyond the end of a list has none. */
-export type Cell = readonly CellPart[];
+export type TableCell = readonly CellPart[];
 
 export interface NodeRow {
   /** A field such as `log`, or a part of the row above such as `[2]`. */
@@ -31,7 +31,7 @@ export interface NodeRow {
   /** 0 for a field, and 1 or more for its parts. */
   readonly depth: number;
   /** One for each node. A row without cells stands for omitted rows, and its label says so. */
-  readonly cells: readonly Cell[];
+  readonly cells: readonly TableCell[];
   /** For a list of records: the names of their fields, such as `{command, term}`. */
   readonly fields?: string;
   /** For an item of a list: its index, from 0. */
@@ -48,7 +48,7 @@ export interface NodeTable {
 }
 
 type Ended = Pick<Violation, "kind" | "reads" | "trace">;
-type Variable = Declared["variables"][number];
+type Variable = DeclaredModel["variables"][number];
 
 /** A node's value before and after the last step, or only the latter. `undefined` is a missing field, key or index. */
 type Sides = readonly (Itf | undefined)[];
@@ -80,7 +80,7 @@ const ITEMS_MAX = { compact: 8, full: 100 } as const;
 /** Returns a table for each set of nodes whose values were read, and the reads that are in no table. */
 export function nodeTables(
   ended: Ended,
-  declared: Pick<Declared, "idSets" | "variables"> | undefined,
+  declared: Pick<DeclaredModel, "idSets" | "variables"> | undefined,
   compact: boolean,
 ): { readonly tables: readonly NodeTable[]; readonly others: readonly ReadValue[] } {
   const nodesOf = ({ owners }: Variable) =>
@@ -183,7 +183,7 @@ export function entriesByNode(value: Itf): (readonly [Itf, Itf])[] | null {
   return named ?? (fields && Object.entries(fields));
 }
 
-function withWriters(cell: Cell, reads: readonly ReadValue[]): Cell {
+function withWriters(cell: TableCell, reads: readonly ReadValue[]): TableCell {
   if (reads.length === 0) return cell;
   if (cell.length === 1) return [{ ...cell[0], writtenAt: Math.max(...reads.map((one) => one.writtenAt)) }];
   return cell.map((part, at) => {
@@ -236,7 +236,7 @@ function partsOf(value: Itf | undefined): Map<string, Itf> | null {
 }
 
 /** A value that the last step did not change has one part. */
-function cellsOf(values: readonly Sides[], partOf: (value: Itf) => CellPart): Cell[] {
+function cellsOf(values: readonly Sides[], partOf: (value: Itf) => CellPart): TableCell[] {
   return values.map((sides) => {
     const [first, last] = [sides[0], sides.at(-1)];
     if (first === undefined && last === undefined) return [];

@@ -5,7 +5,7 @@ import type { ConclusionKind } from "./conclusion.ts";
 /** A replay says nothing about other traces, so it has no verdict. It has only a scenario's claim, if any. */
 export type ReplayOutcome = "replayed" | "claim-met" | "claim-not-met";
 
-export type Outcome = ConclusionKind | ReplayOutcome;
+export type ResultKind = ConclusionKind | ReplayOutcome;
 
 /** A labelled line from the end of the text report. */
 export interface SummaryLine {
@@ -16,7 +16,7 @@ export interface SummaryLine {
 }
 
 /** Only an outcome that shows something to be true is "good". */
-export const TONES: Readonly<Record<Outcome, "good" | "unsure" | "bad">> = {
+export const TONES: Readonly<Record<ResultKind, "good" | "unsure" | "bad">> = {
   holds: "good",
   "holds-within": "good",
   refines: "good",
@@ -42,11 +42,11 @@ export const TONES: Readonly<Record<Outcome, "good" | "unsure" | "bad">> = {
 };
 
 /** Returns a text such as `holds within bounds`. The line `Verdict` starts with these words in capitals. */
-export function outcomeWords(outcome: Outcome): string {
+export function outcomeWords(outcome: ResultKind): string {
   return outcome.replace(/-within$/, " within bounds").replaceAll("-", " ");
 }
 
-export function isOfReplay(outcome: Outcome | null): outcome is ReplayOutcome {
+export function isOfReplay(outcome: ResultKind | null): outcome is ReplayOutcome {
   return outcome === "replayed" || outcome === "claim-met" || outcome === "claim-not-met";
 }
 

@@ -1,24 +1,25 @@
 /** The plain data that reports need about a run, in addition to the SearchResult. */
 
 import { listed } from "../base/text/layout.ts";
-import type { Place, Subformula } from "../engine/step/trace.ts";
+import type { Place } from "../engine/step/trace.ts";
 import type {
   AppliedFault,
   DeclaredCheck,
+  FrontEndRemark,
   Note,
   Obstacles,
   PropertyResult,
-  Remark,
   SearchResult,
+  Subformula,
 } from "../search/result.ts";
 import type { LibraryVariables, Notation } from "./notation.ts";
 import type { NoteFields } from "./notes.ts";
 import type { Shortcuts } from "./shortcuts.ts";
-import type { Sizes } from "./sizes.ts";
+import type { SizeTable } from "./sizes.ts";
 import type { TypeCheck } from "./type-check.ts";
 
 /** The declarations of a model, for reports that list or draw them. */
-export interface Declared {
+export interface DeclaredModel {
   /** Set only for a TLA+ spec. */
   readonly notation?: Notation;
   /** Set only for a spec with `m.implementation`. */
@@ -63,7 +64,10 @@ export interface Declared {
 }
 
 /** Returns the place at which an action or a property is declared, or null. */
-export function placeOf(name: string | null, declared: Declared["actions" | "properties"]): Place | null {
+export function placeOf(
+  name: string | null,
+  declared: DeclaredModel["actions" | "properties"],
+): Place | null {
   return declared.find((one) => one.name === name)?.location ?? null;
 }
 
@@ -112,7 +116,7 @@ export interface RunInfo {
   /** Only for TLA+ and `--refines`. The paths are relative to the spec's directory. */
   readonly files?: TlaFiles;
   /** TLA+ only: warnings about the configuration. */
-  readonly remarks?: readonly Remark[];
+  readonly remarks?: readonly FrontEndRemark[];
   /** TLA+ only: describes each operator for which only some possible results were explored; absent if none. */
   readonly uncovered?: readonly string[];
   /** The name of the VIEW, if one was applied. */
@@ -130,7 +134,7 @@ export interface RunInfo {
   /** The spec's `checks`; absent if it has none. */
   readonly checks?: readonly DeclaredCheck[];
   /** Set if the check has searched several sizes, or its method has left something to another search. */
-  readonly sizes?: Sizes;
+  readonly sizes?: SizeTable;
   /** The command that reproduces the verdict and trace. */
   readonly command: string;
   /** The command that takes the steps of the first violation under a debugger; see `withDebugCommand`. */
@@ -148,7 +152,7 @@ export interface RunInfo {
   /** The spec's own fault parameters that are 0; absent if there are none. */
   readonly faultsOff?: readonly string[];
   readonly hasByzantineQuorum?: true;
-  readonly declared: Declared;
+  readonly declared: DeclaredModel;
   /** The state variables that are networks. Text reports show their changes as sent and received messages. */
   readonly networks: readonly string[];
   /** The networks that have no `m.ignore`, but could have one; absent if the spec was not loaded. */

@@ -41,7 +41,7 @@ export interface SizeRow {
   readonly isReported?: true;
 }
 
-export interface Sizes {
+export interface SizeTable {
   readonly rows: readonly SizeRow[];
   /** The ids of the doubts that another row has removed, such as an action that runs only there. */
   readonly settled: readonly string[];

@@ -13,7 +13,7 @@ import {
   type TraceMessage,
   type Violation,
 } from "../engine/step/trace.ts";
-import { type Change, changesOf, isSetChange } from "./changes.ts";
+import { changesOf, isSetChange, type StateChange } from "./changes.ts";
 import { comparisonSentences } from "./difference.ts";
 import { format, formatMessage, recordFields } from "./itf.ts";
 import { fairnessSentences, lassoSentences } from "./lasso.ts";
@@ -219,7 +219,7 @@ function typeOf({ message }: TraceMessage): string {
 }
 
 /** If only one nested value changed, and its path is not long, returns the change of that value. */
-function changeOf({ what, before, after }: Cause): Change {
+function changeOf({ what, before, after }: Cause): StateChange {
   const changes = changesOf({ [what]: before }, { [what]: after });
   const isSingle = changes.length === 1 && changes[0].path.length <= what.length + VALUE_LENGTH_MAX;
   return isSingle ? changes[0] : { path: what, before, after };

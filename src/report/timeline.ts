@@ -3,7 +3,7 @@ import type { OperationEvent, TraceStep } from "../engine/step/trace.ts";
 import { format, recordFields } from "./itf.ts";
 
 /** One operation. `from` and `to` are the positions of its call and its end among the events of the timeline. */
-export interface Span {
+export interface OperationSpan {
   readonly from: number;
   to: number;
   /** The last event of the operation; its call if the operation is still open. */
@@ -11,12 +11,15 @@ export interface Span {
 }
 
 /** Returns the step of each event, and the operations. If `property` has a history of its own, omits all others. */
-export function timelineOf(trace: readonly TraceStep[], property = ""): { steps: number[]; spans: Span[] } {
+export function timelineOf(
+  trace: readonly TraceStep[],
+  property = "",
+): { steps: number[]; spans: OperationSpan[] } {
   const all = trace.flatMap(({ step, operations = [] }) => operations.map((event) => ({ step, event })));
   const own = all.filter(({ event }) => event.property === property);
   const events = (own.length > 0 ? own : all).filter(({ event }) => event.operation !== undefined);
-  const spans: Span[] = [];
-  const open = new Map<string, Span>();
+  const spans: OperationSpan[] = [];
+  const open = new Map<string, OperationSpan>();
   for (const [at, { event: last }] of events.entries()) {
     const key = JSON.stringify([last.property, last.client]);
     // The call is missing if it came before the trace starts.

@@ -3,11 +3,11 @@
 import { Engine } from "../engine/engine.ts";
 import { type PendingSpecError, SpecErrors } from "../engine/evaluation/spec-errors.ts";
 import { IdleSteps } from "../engine/idle/idle-steps.ts";
-import { Learner } from "../engine/ignore/learner.ts";
+import { IgnoreLearner } from "../engine/ignore/learner.ts";
 import type { Objection } from "../engine/objections/objection.ts";
 import type { PartStore } from "../engine/parts/part-store.ts";
 import type { StateSpace } from "../engine/state-space.ts";
-import type { FailedPath } from "../engine/step/causes.ts";
+import type { FailedTrace } from "../engine/step/causes.ts";
 import type { Cause, Violation } from "../engine/step/trace.ts";
 import { STOP } from "../engine/stop.ts";
 import { Barrier } from "../engine/store/barrier.ts";
@@ -32,14 +32,14 @@ import { hasTrait } from "./methods/search-kind.ts";
 import type { SearchOptions } from "./options.ts";
 import type { Phase, PhaseId, Phases } from "./phase.ts";
 import type { Census, Effort } from "./result.ts";
-import { type Outcomes, ResultData } from "./result-data.ts";
+import { ResultData, type SearchData } from "./result-data.ts";
 
 /** Sends a worker's results to the main thread. `place` is the index of a violation in the search's final result. */
 export interface Reporter {
   /** Reports the variables that keep growing in a long search, or why a reduced search is slow; "" for neither. */
   readonly growing: (growing: string) => void;
   readonly census?: (census: Census) => void;
-  readonly outcomes: (outcomes: Outcomes) => void;
+  readonly outcomes: (outcomes: SearchData) => void;
   /** Reports the names of all findings so far, in case the search ends before it has their traces. */
   readonly found?: (names: readonly string[]) => void;
   readonly violation: (place: number, violation: Violation) => void;
@@ -94,7 +94,7 @@ export class WorkerContext {
   readonly disk: { states: DiskStates; search: DiskSearch; marks: DiskMarks } | null = null;
   readonly phases: Phases = {};
   /** The violations that this worker has reported. It looks for their causes after the search. */
-  readonly failed: { readonly place: number; readonly path: FailedPath }[] = [];
+  readonly failed: { readonly place: number; readonly path: FailedTrace }[] = [];
   #retiredAt = -2;
 
   constructor(model: Model, setup: WorkerSetup, reporter: Reporter) {
@@ -120,7 +120,7 @@ export class WorkerContext {
     }
     this.specErrors = new SpecErrors(memory.control);
     this.savepoint = options.checkpoint === undefined ? null : new Savepoint(memory);
-    const learner = model.learnedNetworks.size === 0 ? null : new Learner(engine, options.plan.learned);
+    const learner = model.learnedNetworks.size === 0 ? null : new IgnoreLearner(engine, options.plan.learned);
     engine.ignored.learned = learner;
     engine.noteSpecErrors(this.specErrors);
     watchBroadcasts(engine);

@@ -14,7 +14,7 @@ import {
   SpecError,
   UntestedSymmetryError,
 } from "../spec/errors.ts";
-import type { Remark } from "../spec/model/front-end.ts";
+import type { FrontEndRemark } from "../spec/model/front-end.ts";
 import type { Model } from "../spec/model/model.ts";
 import type { Halt } from "./attempt/outcome.ts";
 import { CheckpointError } from "./checkpoint/checkpoint.ts";
@@ -47,7 +47,7 @@ function placed(objection: Objection, model: Model | null): Objection {
 /** The warning about SYMMETRY names at most this many asymmetric constructs. */
 const SITES_MAX = 3;
 
-function symmetryRemark(error: AsymmetryError, { location }: SearchFailure): Remark {
+function symmetryRemark(error: AsymmetryError, { location }: SearchFailure): FrontEndRemark {
   const { finding, sites } = error;
   const sorted = sites.toSorted((a, b) => a.place.line - b.place.line || a.place.column - b.place.column);
   const named = sorted.map(

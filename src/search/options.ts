@@ -4,7 +4,7 @@ import type { Violation } from "../engine/step/trace.ts";
 import type { Observation } from "../spec/notes.ts";
 import type { PropertySelection } from "../spec/selection.ts";
 import type { CheckpointOptions } from "./checkpoint/options.ts";
-import type { Task } from "./methods/search-kind.ts";
+import type { WorkerTask } from "./methods/search-kind.ts";
 import type { Plan } from "./plan/plan.ts";
 import type { Census, Progress } from "./result.ts";
 
@@ -12,7 +12,7 @@ export interface SearchOptions {
   /** The method and the reductions. */
   readonly plan: Plan;
   /** The program to run, if the method has several. */
-  readonly task?: Task;
+  readonly task?: WorkerTask;
   /** The maximum number of worker threads; at least 1. */
   readonly workers: number;
   /**

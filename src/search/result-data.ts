@@ -49,7 +49,7 @@ type CopiedFields = Required<
   >;
 
 /** The data that the serial section sends to the main thread. */
-export interface Outcomes extends StateCounts, CopiedFields {
+export interface SearchData extends StateCounts, CopiedFields {
   readonly stop: number;
   /** Names the variables that kept growing, if a limit ended the search; see bfs/unbounded.ts. */
   readonly growing: string;
@@ -131,8 +131,8 @@ export class ResultData {
   }
 
   outcomes(
-    given: Pick<Outcomes, "growing" | "storedBytes" | "isOnDisk" | "audit" | "crossChecked">,
-  ): Outcomes {
+    given: Pick<SearchData, "growing" | "storedBytes" | "isOnDisk" | "audit" | "crossChecked">,
+  ): SearchData {
     const { model, memory, parts, transitions, checks, findings, space, values, wholeReads } = this.#engine;
     const { control, levels } = memory;
     const distinct = this.total(STATS.distinct);

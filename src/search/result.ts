@@ -8,15 +8,15 @@ import type { DeclaredCheck } from "../spec/checks.ts";
 import type { AppliedFault } from "../spec/faults/applied.ts";
 import type { StandardFaultName } from "../spec/faults/index.ts";
 import type { PropertyKind } from "../spec/model/definitions.ts";
-import type { Remark } from "../spec/model/front-end.ts";
+import type { FrontEndRemark, Subformula } from "../spec/model/front-end.ts";
 import type { Note } from "../spec/notes.ts";
 import type { IgnoreOff, MessagesToKeep } from "../spec/state/ignoring.ts";
 import type { Census } from "./census/census-data.ts";
 import type { AddedBehaviour } from "./methods/relaxed.ts";
 import type { Sample } from "./methods/search-kind.ts";
 import type {
-  Finding,
-  RepairSearch,
+  LibraryFinding,
+  RepairCheckSearch,
   SearchedNeighbour,
   ToleratedStall,
   WalkCoverage,
@@ -25,7 +25,17 @@ import type { Attempt, Method } from "./plan/plan.ts";
 
 // Reports may import types from this file, but not from the spec layer.
 export { addedInWords } from "./methods/relaxed.ts";
-export type { AppliedFault, Census, DeclaredCheck, Note, PathCounts, Remark, Sample, StandardFaultName };
+export type {
+  AppliedFault,
+  Census,
+  DeclaredCheck,
+  FrontEndRemark,
+  Note,
+  PathCounts,
+  Sample,
+  StandardFaultName,
+  Subformula,
+};
 
 export type Verdict =
   "holds" | "holds-within" | "violated" | "deadlock" | "no-progress" | "unreached" | "stopped" | "failed";
@@ -241,13 +251,13 @@ export interface SearchResult {
   /** Set after a depth-first search. Traces, `depth` and `levels` then follow its paths, which need not be shortest. */
   readonly isDepthFirst?: true;
   /** Why the SYMMETRY of a spec in TLA+ was not applied; left out if it was. */
-  readonly symmetryOff?: Remark;
+  readonly symmetryOff?: FrontEndRemark;
   /** The variables that were split; left out if none. */
   readonly splitVariables?: readonly string[];
   /** Set if this search is a retry without splitting: the failure of the earlier search with split variables. */
   readonly whyWhole?: SearchFailure;
   /** Likely typos and omissions, judged by the values that occurred; see src/engine/evaluation/spec-warnings.ts. */
-  readonly specWarnings: readonly (Remark & {
+  readonly specWarnings: readonly (FrontEndRemark & {
     readonly kind: "field" | "unreceived" | "unsent" | "outside";
   })[];
   /** For each action that was never enabled: the reason, as the end of a sentence. Absent if not known. */
@@ -295,7 +305,7 @@ export interface SearchResult {
   /** The broken rules of a library that only warn. */
   readonly ruleWarnings?: readonly ToleratedStall[];
   /** With `--simulate --continue` on a library: the failures by cause. `violations` has only those that fail the run. */
-  readonly findings?: readonly Finding[];
+  readonly findings?: readonly LibraryFinding[];
   /** The entries of `--known` that cover no finding; absent if none. */
   readonly unmatchedKnown?: readonly string[];
   /** Set if the search skipped states. A trace may then not be the shortest. */
@@ -307,7 +317,7 @@ export interface SearchResult {
     readonly spent?: Readonly<Record<string, number>>;
     // The members are spelled out, because the recorded types of the releases list them here.
     /** The lowest parameters that show the violation, and the command that searches with them. */
-    readonly exhaustive?: { readonly [Field in keyof RepairSearch]: RepairSearch[Field] };
+    readonly exhaustive?: { readonly [Field in keyof RepairCheckSearch]: RepairCheckSearch[Field] };
     /** Only in reports of 0.10.0 and earlier: the exhaustive searches of `--vary`. */
     readonly neighbours?: readonly SearchedNeighbour[];
     /** Set if a trace keeps the messages that `m.ignore` drops. */

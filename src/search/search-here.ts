@@ -8,7 +8,7 @@ import type { WorkerSetup } from "./context.ts";
 import type { SearchOptions } from "./options.ts";
 import { withPlan } from "./options.ts";
 import { reserve } from "./reserve.ts";
-import { memoryNeeds, type Outcomes, WorkerProgram } from "./worker.ts";
+import { memoryNeeds, type SearchData, WorkerProgram } from "./worker.ts";
 
 export type Chosen = Pick<
   SearchOptions,
@@ -21,7 +21,7 @@ export interface AttemptSetup extends Partial<Omit<WorkerSetup, "worker" | "opti
   readonly model: Model;
 }
 
-export interface Searched extends Outcomes {
+export interface InThreadResult extends SearchData {
   readonly violations: readonly Violation[];
 }
 
@@ -42,7 +42,7 @@ export function searchHere(
   subject: Model | (() => AttemptSetup),
   chosen: Chosen,
   reasons = FOR_MESSAGES,
-): Searched {
+): InThreadResult {
   const options = { ...DEFAULTS, ...chosen, workers: 1 };
   return followPlanHere(options.plan, reasons, (plan) => {
     const attempt = typeof subject === "function" ? subject() : { model: subject };
@@ -56,11 +56,11 @@ export function searchHere(
   });
 }
 
-function searchOnce({ model, ...given }: AttemptSetup, options: SearchOptions): Searched {
+function searchOnce({ model, ...given }: AttemptSetup, options: SearchOptions): InThreadResult {
   const memory = given.memory ?? reserve(options.memoryBytesMax, 1, memoryNeeds(model));
   const setup = { ...given, memory, worker: 0, options };
   const violations: Violation[] = [];
-  let outcomes: Outcomes | undefined;
+  let outcomes: SearchData | undefined;
   new WorkerProgram(model, setup, {
     growing() {},
     causes() {},

@@ -9,7 +9,7 @@ import { hasTrait, isDepthFirst, sampleOf } from "./methods/search-kind.ts";
 import type { SearchOptions } from "./options.ts";
 import type { Unjudged } from "./result.ts";
 import { type Sample, type SearchResult, type StateCounts, UNDECLARED_ROUNDS } from "./result.ts";
-import type { Outcomes } from "./result-data.ts";
+import type { SearchData } from "./result-data.ts";
 import { stoppedAt } from "./stopped.ts";
 
 export interface Ended {
@@ -18,7 +18,7 @@ export interface Ended {
   readonly memory: SharedMemory | null;
   readonly actions: readonly string[];
   /** Null if the workers did not finish. */
-  readonly outcomes: Outcomes | null;
+  readonly outcomes: SearchData | null;
   /** Ordered by length, kind and name. */
   readonly violations: readonly Violation[];
   readonly failure: Halt | null;
@@ -110,7 +110,7 @@ export function resultOf(
 }
 
 /** The workers have not counted a violation that has taken the place of an error; see ordered/earlier-violation.ts. */
-function withFirstViolation(outcomes: Outcomes, [first]: readonly Violation[]): Outcomes {
+function withFirstViolation(outcomes: SearchData, [first]: readonly Violation[]): SearchData {
   if (!outcomes.isTla || !outcomes.isErrorFirst || (first?.kind !== "invariant" && first?.kind !== "step"))
     return outcomes;
   const { kind, property, trace } = first;
@@ -152,13 +152,13 @@ function countedAsSets(
 }
 
 /** Returns the sample that a search has explored; null if it has skipped no state. */
-function sampledBy(options: SearchOptions, outcomes: Outcomes | null): Sample | null {
+function sampledBy(options: SearchOptions, outcomes: SearchData | null): Sample | null {
   if (options.task?.name !== "tlc-walks") return outcomes?.isSampled === true ? sampleOf(options) : null;
   const { seed, depth } = options.task.walks;
   return { width: 1, seed, walks: { count: outcomes?.walkCount ?? 0, depth } };
 }
 
-type Counted = Pick<Outcomes, keyof SearchResult["states"] | "levels" | "actions">;
+type Counted = Pick<SearchData, keyof SearchResult["states"] | "levels" | "actions">;
 
 function countedSoFar({ control, memory, actions, failure }: Ended): Counted {
   if (memory === null)

@@ -73,7 +73,7 @@ export interface WatchedSearch {
   readonly onMemory: (residentBytes: number) => void;
 }
 
-export class Watch {
+export class SearchMonitor {
   readonly #watched: WatchedSearch;
   readonly #options: SearchOptions;
   readonly #hooks: SearchHooks;

@@ -10,10 +10,10 @@
 /** A busy worker's memory beyond its heap after loading: the young generation, compiled code and the engine's buffers. */
 const WORKING_BYTES = 32 * 2 ** 20;
 
-export type Work = "search" | "walks" | "cases";
+export type WorkloadKind = "search" | "walks" | "cases";
 
 /** The share of the free memory that the workers beside the first may use. */
-const FREE_SHARES: Readonly<Record<Work, number>> = { search: 1 / 8, walks: 1 / 2, cases: 1 / 16 };
+const FREE_SHARES: Readonly<Record<WorkloadKind, number>> = { search: 1 / 8, walks: 1 / 2, cases: 1 / 16 };
 
 /** Above this share of the limit, workers stop taking walks. */
 const SCARCE_SHARE = 0.8;
@@ -32,7 +32,7 @@ export class WorkerMemory {
   }
 
   /** Returns the number of workers that fit, at least 1. */
-  fitting(work: Work, residentBytes: number): number {
+  fitting(work: WorkloadKind, residentBytes: number): number {
     const freeBytes = Math.max(0, this.#bytesMax - residentBytes);
     return 1 + Math.floor((FREE_SHARES[work] * freeBytes) / this.#workerBytes);
   }

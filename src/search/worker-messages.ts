@@ -13,7 +13,7 @@ import type { LoadedSpec, SearchOptions, UnloadedSpec } from "./options.ts";
 import type { WalkerReport } from "./ordered/walk-program.ts";
 import type { Method } from "./plan/plan.ts";
 import type { Census, Effort } from "./result.ts";
-import type { Outcomes } from "./result-data.ts";
+import type { SearchData } from "./result-data.ts";
 
 export type WorkerMessage =
   | { readonly type: "loaded"; readonly loaded: FirstLoaded }
@@ -29,7 +29,7 @@ export type WorkerMessage =
   | { readonly type: "growing"; readonly growing: string }
   | { readonly type: "observed"; readonly observation: Observation }
   | { readonly type: "found"; readonly names: readonly string[] }
-  | { readonly type: "outcomes"; readonly outcomes: Outcomes }
+  | { readonly type: "outcomes"; readonly outcomes: SearchData }
   | { readonly type: "violation"; readonly place: number; readonly violation: Violation }
   /** This worker has reported everything that the verdict depends on. Causes may follow. */
   | { readonly type: "reported"; readonly worker: number; readonly changes: readonly OuterChange[] }

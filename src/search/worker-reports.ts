@@ -8,7 +8,7 @@ import type { Halt } from "./attempt/outcome.ts";
 import type { SearchOptions } from "./options.ts";
 import type { WalkerReport } from "./ordered/walk-program.ts";
 import type { Unjudged } from "./result.ts";
-import type { Outcomes } from "./result-data.ts";
+import type { SearchData } from "./result-data.ts";
 import type { WorkerMessage } from "./worker-messages.ts";
 
 /** The first spec error that one worker found. `place` orders the errors of all workers. */
@@ -25,7 +25,7 @@ function byPlace(a: PlacedRefusal, b: PlacedRefusal): number {
 type Finding = Extract<WorkerMessage, { type: "found" | "outcomes" | "violation" | "causes" | "refusal" }>;
 
 export class WorkerReports {
-  #outcomes: Outcomes | null = null;
+  #outcomes: SearchData | null = null;
   /** The module variables that the spec has changed. Each worker reports its own, so there may be duplicates. */
   readonly changes: OuterChange[] = [];
   /** Ordered by length, kind and name. */
@@ -47,7 +47,7 @@ export class WorkerReports {
   }
 
   /** Null if the workers did not finish. */
-  get outcomes(): Outcomes | null {
+  get outcomes(): SearchData | null {
     if (this.#outcomes === null) return null;
     const specWarnings = [...this.#outcomes.specWarnings, ...distinctChanges(this.changes)];
     return { ...this.#outcomes, specWarnings };

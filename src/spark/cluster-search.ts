@@ -8,10 +8,10 @@ import { CONTROL_WORDS } from "../engine/store/memory.ts";
 import type { SearchOptions } from "../search/options.ts";
 import type { Unjudged } from "../search/result.ts";
 import { type Ended, resultOf } from "../search/summary.ts";
-import type { Found } from "./blocks/exchange.ts";
+import type { PartitionBlock } from "./blocks/exchange.ts";
 import type { Coordinator } from "./coordinator.ts";
 import { type Counted, NOTHING, type Progressed, progressOf, sumOf } from "./counts.ts";
-import type { Level, Marked } from "./expander.ts";
+import type { LevelToExpand, Marked } from "./expander.ts";
 
 /** The counts of the tasks that expanded a level, and the number of new states. */
 export interface ExpandedLevel {
@@ -20,22 +20,22 @@ export interface ExpandedLevel {
 }
 
 /** The cluster that stores the levels. Each operation applies to a whole level. */
-export interface Cluster {
+export interface LevelStore {
   /** Returns the last committed progress, for resuming a search; null if there is none. */
   committed(): Promise<Progressed | null>;
   /** The number of partitions that states are divided into, by a hash of their content. */
   readonly partitions: number;
   /** Writes the first level. */
-  begin(blocks: readonly Found[]): Promise<void>;
+  begin(blocks: readonly PartitionBlock[]): Promise<void>;
   /** Expands a level and writes the next one. `widths` has the state count of each stored level. Idempotent. */
-  expand(level: Level, widths: readonly number[]): Promise<ExpandedLevel>;
+  expand(level: LevelToExpand, widths: readonly number[]): Promise<ExpandedLevel>;
   /** Persists the progress, from which a resumed search continues. */
   commit(progressed: Progressed): Promise<void>;
   /**
    * Returns the states of `level` that lie on a shortest path to violation number `target`. `above` is the result of
    * this method for the next deeper level.
    */
-  mark(level: Level, target: number, above: readonly Marked[]): Promise<readonly Marked[]>;
+  mark(level: LevelToExpand, target: number, above: readonly Marked[]): Promise<readonly Marked[]>;
 }
 
 /** Calls a method of the Coordinator, which may run in another thread. */
@@ -58,7 +58,7 @@ export function resultOnCluster(
 }
 
 export async function searchOn(
-  cluster: Cluster,
+  cluster: LevelStore,
   ask: AskCoordinator,
   onLevel: (progressed: Progressed) => void = () => {},
 ): Promise<ClusterFound> {
@@ -87,7 +87,7 @@ export async function searchOn(
   return { outcomes: await ask("outcomes", progressed, stop), violations, failure: null };
 }
 
-async function begun(cluster: Cluster, ask: AskCoordinator): Promise<Progressed> {
+async function begun(cluster: LevelStore, ask: AskCoordinator): Promise<Progressed> {
   const { blocks, progressed } = await ask("begin", cluster.partitions);
   await cluster.begin(blocks);
   await cluster.commit(progressed);

@@ -5,8 +5,8 @@ import { specScope } from "../base/spec-scope.ts";
 import { type ErrorData, thrownFrom } from "../check/errors/error-data.ts";
 import { type CheckRequest, prepare } from "../check/prepare/prepare.ts";
 import type { SearchOptions } from "../search/options.ts";
-import type { Remark } from "../spec/model/front-end.ts";
-import type { Use } from "../spec/model/ordered.ts";
+import type { FrontEndRemark } from "../spec/model/front-end.ts";
+import type { OperatorUse } from "../spec/model/ordered.ts";
 import { type Coordinator, coordinatorOf } from "./coordinator.ts";
 import type { FileCopies } from "./data-reads.ts";
 import { layoutOf, reserveTables } from "./level-tables.ts";
@@ -38,7 +38,7 @@ export async function open(request: CheckRequest, given: SearchOptions) {
   return { loadInfo, parameters: spec.parameters, layout: layoutOf(model), symmetryOff, copies };
 }
 
-function unproved({ name, location }: Use): Remark {
+function unproved({ name, location }: OperatorUse): FrontEndRemark {
   const message = `SYMMETRY is not applied on Spark, because ${name} at ${basename(location.file)}:${location.line} may distinguish the members of a symmetry set. The search may count more states than TLC; if the spec is symmetric, use --trust-symmetry`;
   return { name: "SYMMETRY", message, location };
 }

@@ -16,11 +16,11 @@ import { schemaOf } from "../search/checkpoint/checkpoint.ts";
 import type { SearchOptions } from "../search/options.ts";
 import { concluded } from "../search/ordered/conclusion.ts";
 import { orEarlierViolation } from "../search/ordered/earlier-violation.ts";
-import { type Outcomes, ResultData } from "../search/result-data.ts";
+import { ResultData, type SearchData } from "../search/result-data.ts";
 import { explained } from "../search/trace/counterexample.ts";
 import type { Model } from "../spec/model/model.ts";
 import { noInitialState } from "../spec/model/wording.ts";
-import type { Found } from "./blocks/exchange.ts";
+import type { PartitionBlock } from "./blocks/exchange.ts";
 import type { CountsSchema, Progressed } from "./counts.ts";
 import type { Marked } from "./expander.ts";
 import { LevelTables } from "./level-tables.ts";
@@ -47,7 +47,10 @@ export function coordinatorOf(model: Model, given: SearchOptions, memory: Shared
   }
 
   /** Returns the first level. */
-  function begin(partitions: number): { readonly blocks: readonly Found[]; readonly progressed: Progressed } {
+  function begin(partitions: number): {
+    readonly blocks: readonly PartitionBlock[];
+    readonly progressed: Progressed;
+  } {
     control[CONTROL.depth] = -1;
     const states = initialStates(engine);
     if (states.length === 0) throw noInitialState(engine.model);
@@ -141,7 +144,7 @@ export function coordinatorOf(model: Model, given: SearchOptions, memory: Shared
    * Returns the outcomes of the search. Three figures are left empty, because no single process has all the states: the
    * growing variables, the warnings about a TypeScript spec, and the number of stored bytes.
    */
-  function outcomes(progressed: Progressed, stop: number): Outcomes {
+  function outcomes(progressed: Progressed, stop: number): SearchData {
     know(progressed);
     control[CONTROL.stoppedBy] = stop;
     const omitted = { growing: "", storedBytes: 0, isOnDisk: false, audit: null, crossChecked: null };

@@ -11,7 +11,7 @@ import type { Check } from "../engine/properties/check.ts";
 import type { Finding } from "../engine/properties/findings.ts";
 import type { Pass } from "../engine/state-space.ts";
 import { CONTROL, type SharedMemory } from "../engine/store/memory.ts";
-import { BreadthFirst } from "../search/bfs/breadth-first.ts";
+import { BreadthFirstPass } from "../search/bfs/breadth-first.ts";
 import { BFS } from "../search/bfs/control.ts";
 import { takeRange } from "../search/bfs/levels.ts";
 import { DISK } from "../search/disk/control.ts";
@@ -20,7 +20,7 @@ import { TRACE } from "../search/trace/control.ts";
 import { Marking } from "../search/trace/marking.ts";
 import { RuleError } from "../spec/errors.ts";
 import type { Model } from "../spec/model/model.ts";
-import type { Found } from "./blocks/exchange.ts";
+import type { PartitionBlock } from "./blocks/exchange.ts";
 import type { Counted } from "./counts.ts";
 import { LevelTables } from "./level-tables.ts";
 
@@ -34,7 +34,7 @@ const MARKED_MAX = 2 ** 16;
 const SOURCE_SHARE = 0.25;
 
 /** A level to expand, and the findings of earlier levels (see `Counted.notes`). */
-export interface Level {
+export interface LevelToExpand {
   readonly depth: number;
   readonly notes: readonly number[];
 }
@@ -49,14 +49,14 @@ export class Expander {
   readonly #memory: SharedMemory;
   readonly #tables: LevelTables;
   readonly #engine: Engine;
-  readonly #breadthFirst: BreadthFirst;
+  readonly #breadthFirst: BreadthFirstPass;
   readonly #marking: Marking;
 
   constructor(model: Model, options: SearchOptions, memory: SharedMemory) {
     this.#memory = memory;
     this.#tables = new LevelTables(model, options, memory);
     this.#engine = this.#tables.engine;
-    this.#breadthFirst = new BreadthFirst(this.#engine, {
+    this.#breadthFirst = new BreadthFirstPass(this.#engine, {
       deadlock: options.deadlock,
       worker: 0,
       sample: null,
@@ -72,7 +72,11 @@ export class Expander {
   }
 
   /** Yields the successors of the states in `blocks`, by partition. May omit a successor that is itself in `blocks`. */
-  *expand(blocks: Iterable<Uint8Array>, level: Level, partitions: number): Generator<Found, Counted> {
+  *expand(
+    blocks: Iterable<Uint8Array>,
+    level: LevelToExpand,
+    partitions: number,
+  ): Generator<PartitionBlock, Counted> {
     const { specErrors } = this.#tables;
     const { stats, control } = this.#memory;
     this.#begin(level);
@@ -93,7 +97,7 @@ export class Expander {
     };
   }
 
-  #begin({ depth, notes }: Level): void {
+  #begin({ depth, notes }: LevelToExpand): void {
     const { checks, findings } = this.#engine;
     const { control } = this.#memory;
     control[CONTROL.depth] = depth;
@@ -169,11 +173,11 @@ export class Expander {
   }
 
   /** Runs a pass over the current range of states. Returns the states that were left over for lack of room. */
-  #run(pass: BreadthFirst | Marking): number[] {
+  #run(pass: BreadthFirstPass | Marking): number[] {
     const { control } = this.#memory;
     const { space } = this.#engine;
     for (;;) {
-      if (pass instanceof BreadthFirst) pass.refresh();
+      if (pass instanceof BreadthFirstPass) pass.refresh();
       space.run(pass satisfies Pass);
       space.release();
       if (control[CONTROL.interrupt] !== 0) throw new Error("a Spark task was interrupted");
@@ -189,10 +193,10 @@ export class Expander {
     }
   }
 
-  /** Implements `Cluster.mark` (cluster-search.ts) for the states in `blocks`. */
+  /** Implements `LevelStore.mark` (cluster-search.ts) for the states in `blocks`. */
   *mark(
     blocks: Iterable<Uint8Array>,
-    level: Level,
+    level: LevelToExpand,
     target: number,
     above: readonly Marked[],
   ): Generator<Marked, void> {

@@ -17,14 +17,14 @@ import type { ParameterValue } from "../spec/parameters.ts";
 import { inPresentFormat } from "./blocks/format-1.ts";
 import { type Counted, NOTHING } from "./counts.ts";
 import { type SentEnvironment, useEnvironment } from "./environment.ts";
-import { Expander, type Level, type Marked } from "./expander.ts";
-import { type Frame, frameOf, LENGTHS_BYTES, lengthsIn } from "./frames.ts";
+import { Expander, type LevelToExpand, type Marked } from "./expander.ts";
+import { frameOf, LENGTHS_BYTES, lengthsIn, type SparkFrame } from "./frames.ts";
 import { layoutOf, reserveTables } from "./level-tables.ts";
 import { Merge } from "./merge.ts";
-import { beginSeeing, type Seen, seenSoFar } from "./seen.ts";
+import { beginSeeing, seenSoFar, type ThreadObservations } from "./seen.ts";
 
 /** The contents of job.json, which the Spark driver sends to the cluster along with the spec. */
-export interface Job {
+export interface SparkJob {
   readonly parameters: Readonly<Record<string, ParameterValue>>;
   readonly options: SearchOptions;
   /** The path of the spec's bundle on the user's machine, for locations in messages. */
@@ -37,13 +37,13 @@ export interface Job {
 }
 
 /** The answer to an `expand` task. */
-export type TaskReport = Counted & Seen;
+export type TaskReport = Counted & ThreadObservations;
 
 type Task =
-  | { readonly do: "expand"; readonly level: Level; readonly partitions: number }
+  | { readonly do: "expand"; readonly level: LevelToExpand; readonly partitions: number }
   | { readonly do: "merge" }
   | { readonly do: "convert" }
-  | { readonly do: "mark"; readonly level: Level; readonly target: number };
+  | { readonly do: "mark"; readonly level: LevelToExpand; readonly target: number };
 
 /** The number of states in a block. It is large, to keep the number of blocks small. */
 const BLOCK_STATES = 2 ** 18;
@@ -51,7 +51,7 @@ const BLOCK_STATES = 2 ** 18;
 /** The directory with the files of the search. */
 const SEARCH = pathToFileURL(`${process.argv[2]}/`);
 const SPEC = new URL("spec.mjs", SEARCH);
-const job = JSON.parse(readFileSync(new URL("job.json", SEARCH), "utf8")) as Job;
+const job = JSON.parse(readFileSync(new URL("job.json", SEARCH), "utf8")) as SparkJob;
 
 /** The real `process.exit`. It is saved here because begin-spec-thread.ts replaces it to stop a spec from exiting. */
 const end = process.exit.bind(process);
@@ -71,7 +71,7 @@ function read(length: number): Buffer | null {
   return bytes;
 }
 
-function readFrame(): Frame | null {
+function readFrame(): SparkFrame | null {
   const lengths = read(LENGTHS_BYTES);
   if (lengths === null) return null;
   const { text, data } = lengthsIn(lengths);
@@ -86,14 +86,14 @@ function send(head: unknown, data?: Uint8Array): void {
 }
 
 /** Yields the input frames of the current task, requesting each from the Python worker on demand. Each overwrites the last. */
-function* given<Head extends object>(): Generator<Frame<Head>, void> {
+function* given<Head extends object>(): Generator<SparkFrame<Head>, void> {
   for (;;) {
     send({ next: true });
     const frame = readFrame();
     // The Python worker has exited, and expects no answer.
     if (frame === null) return end(0);
     if ("end" in (frame.head as object)) return;
-    yield frame as Frame<Head>;
+    yield frame as SparkFrame<Head>;
   }
 }
 
@@ -139,7 +139,7 @@ function expand({ level, partitions }: Task & { readonly do: "expand" }): Counte
   }
 }
 
-function seenHere(): Seen {
+function seenHere(): ThreadObservations {
   const { reads, observations } = seenSoFar();
   return {
     reads,

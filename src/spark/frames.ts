@@ -1,6 +1,6 @@
 /** A message between Spark processes: two little-endian lengths, JSON, and bytes. Must match expanding.py. */
 
-export interface Frame<Head = unknown> {
+export interface SparkFrame<Head = unknown> {
   readonly head: Head;
   readonly data: Uint8Array;
 }

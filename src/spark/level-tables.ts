@@ -12,7 +12,7 @@ import type { SearchOptions } from "../search/options.ts";
 import { reserve } from "../search/reserve.ts";
 import { memoryNeeds } from "../search/worker.ts";
 import type { Model } from "../spec/model/model.ts";
-import { Exchange, type Found } from "./blocks/exchange.ts";
+import { Exchange, type PartitionBlock } from "./blocks/exchange.ts";
 
 const SLOTS_FIRST = 2 ** 14;
 
@@ -126,7 +126,7 @@ export class LevelTables {
   }
 
   /** Yields the stored states from index `first` on, in blocks of one partition each. */
-  *stored(first: number, partitions: number): Iterable<Found> {
+  *stored(first: number, partitions: number): Iterable<PartitionBlock> {
     const { table, from } = this.engine.space;
     const countMax = Math.ceil(COLLECTED_WORDS / from.length);
     for (let start = first; start < table.roots.idCount; start += countMax) {

@@ -11,7 +11,7 @@ import { equalWords, grown } from "../engine/parts/words.ts";
 import { BlockWriter } from "./blocks/block-writer.ts";
 import { PartIndex } from "./blocks/part-index.ts";
 import { decodeBlock } from "./blocks/state-block.ts";
-import { StateReader } from "./blocks/state-reader.ts";
+import { BlockReader } from "./blocks/state-reader.ts";
 import { Grouping } from "./grouping.ts";
 
 const BUCKETS_FIRST = 2 ** 10;
@@ -42,7 +42,7 @@ export class Merge {
       throw new Error("bug in dscheck: Spark delivered successors after known states");
     const block = decodeBlock(bytes);
     const { stateCount, slotCount } = block;
-    const reader = new StateReader(block, this.#index.numbersOf(block, true));
+    const reader = new BlockReader(block, this.#index.numbersOf(block, true));
     this.#slotCount = slotCount;
     this.#reserve(this.#count + stateCount);
     if (this.#batch.length === 0)
@@ -51,7 +51,7 @@ export class Merge {
       this.#addBatch(reader, Math.min(left, BATCH_SIZE));
   }
 
-  #addBatch(reader: StateReader, count: number): void {
+  #addBatch(reader: BlockReader, count: number): void {
     const length = this.#slotCount;
     const states = this.#states;
     const buckets = this.#buckets;
@@ -112,7 +112,7 @@ export class Merge {
     const filter = this.#filter ?? this.#endAdding();
     if (this.#count === 0) return;
     const block = decodeBlock(bytes);
-    const reader = new StateReader(block, this.#index.numbersOf(block, false));
+    const reader = new BlockReader(block, this.#index.numbersOf(block, false));
     const mask = filter.length - 1;
     for (let left = block.stateCount; left > 0; left--) {
       const hash = reader.next();

@@ -1,10 +1,10 @@
 /** Computes some levels of a stored search again, to test that this build and today's data give the same search. */
 import { isDeepStrictEqual } from "node:util";
-import type { Found } from "./blocks/exchange.ts";
+import type { PartitionBlock } from "./blocks/exchange.ts";
 import { inPresentFormat } from "./blocks/format-1.ts";
 import type { ExpandedLevel } from "./cluster-search.ts";
 import type { Progressed } from "./counts.ts";
-import type { Level } from "./expander.ts";
+import type { LevelToExpand } from "./expander.ts";
 import { Merge } from "./merge.ts";
 import { isRepeated } from "./stored-search.ts";
 
@@ -14,13 +14,13 @@ const FIRST_LEVELS = 3;
 export interface StoredLevels {
   /** Returns the totals that were committed with the level of this depth. */
   progressedAt(depth: number): Promise<Progressed>;
-  initialBlocks(): Promise<readonly Found[]>;
-  /** Like `Cluster.expand`, but stores nothing. `widths` selects the first levels as the known states. */
-  count(level: Level, widths: readonly number[]): Promise<ExpandedLevel>;
+  initialBlocks(): Promise<readonly PartitionBlock[]>;
+  /** Like `LevelStore.expand`, but stores nothing. `widths` selects the first levels as the known states. */
+  count(level: LevelToExpand, widths: readonly number[]): Promise<ExpandedLevel>;
 }
 
 export interface FirstLevel {
-  readonly blocks: readonly Found[];
+  readonly blocks: readonly PartitionBlock[];
   readonly progressed: Progressed;
 }
 

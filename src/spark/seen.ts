@@ -2,7 +2,7 @@
 import { listenToNotes, type Observation } from "../spec/notes.ts";
 import { type DataRead, dataReads, type FileCopies, watchFiles } from "./data-reads.ts";
 
-export interface Seen {
+export interface ThreadObservations {
   readonly reads: readonly DataRead[];
   readonly observations: readonly Observation[];
 }
@@ -19,6 +19,6 @@ export function beginSeeing(copies: FileCopies): void {
  * Also returns what earlier calls have returned. Spark may drop the result of a task, and a later task would not repeat
  * that task's memoized evaluations.
  */
-export function seenSoFar(): Seen {
+export function seenSoFar(): ThreadObservations {
   return { reads: dataReads(), observations: [...observations] };
 }

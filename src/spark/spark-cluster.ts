@@ -1,4 +1,4 @@
-/** Implements Cluster for one search, by requests to a Spark driver. */
+/** Implements LevelStore for one search, by requests to a Spark driver. */
 import { randomUUID } from "node:crypto";
 import { EXIT, UserError, wrongOption } from "../base/errors.ts";
 import { FORMATS } from "../base/formats.ts";
@@ -7,27 +7,27 @@ import type { Notebook } from "../check/notes/notebook.ts";
 import { withKeyedHashes } from "../check/stored-searches/checkpoints/same-spec.ts";
 import type { SparkRun } from "../search/result.ts";
 import type { Note } from "../spec/notes.ts";
-import type { Found } from "./blocks/exchange.ts";
-import type { AskCoordinator, Cluster, ExpandedLevel } from "./cluster-search.ts";
+import type { PartitionBlock } from "./blocks/exchange.ts";
+import type { AskCoordinator, ExpandedLevel, LevelStore } from "./cluster-search.ts";
 import type { Progressed } from "./counts.ts";
 import { DataCheck, inWords, partlyRepeated, unrecordedData } from "./data-check.ts";
-import type { Level, Marked } from "./expander.ts";
+import type { LevelToExpand, Marked } from "./expander.ts";
 import type { TaskReport } from "./expanding-program.ts";
-import type { Frame } from "./frames.ts";
+import type { SparkFrame } from "./frames.ts";
 import { beginsAlike, depthsToRepeat, expandsAlike, type StoredLevels } from "./repetition.ts";
-import type { Seen } from "./seen.ts";
+import type { ThreadObservations } from "./seen.ts";
 import { ExecutorWatch } from "./setup/executor-watch.ts";
 import { Executors, type Notify } from "./setup/executors.ts";
 import { addressLimitMessage } from "./setup/failures.ts";
 import { type ClusterStorage, choosePartitions } from "./setup/partitions.ts";
-import { SETTING_NAMES, type Settings } from "./setup/settings.ts";
+import { SETTING_NAMES, type SparkSettings } from "./setup/settings.ts";
 import type { SentFiles, SparkDriver } from "./spark-driver.ts";
 import {
   type Committed,
-  type Obstacle,
   obstacleTo,
   ofOtherBuild,
   type PresentSearch,
+  type ResumeObstacle,
 } from "./stored-search.ts";
 
 /** The parts of a search that are on the user's machine. */
@@ -37,7 +37,7 @@ export interface LocalSearch {
   readonly files: SentFiles;
   readonly ask: AskCoordinator;
   /** Returns what the coordinator has seen. */
-  readonly seen: () => Promise<Seen>;
+  readonly seen: () => Promise<ThreadObservations>;
   /** Gets the observations of all processes, and of the stored search. */
   readonly notebook: Notebook;
   readonly locator: Locator;
@@ -46,7 +46,7 @@ export interface LocalSearch {
 
 interface Opened {
   readonly committed: Committed | null;
-  readonly settings: Settings;
+  readonly settings: SparkSettings;
   /** `webUi` is null if Spark's web UI is off. */
   readonly application: { readonly id: string; readonly webUi: string | null };
 }
@@ -86,7 +86,7 @@ export async function openCluster(
   return cluster;
 }
 
-export class SparkCluster implements Cluster, StoredLevels {
+export class SparkCluster implements LevelStore, StoredLevels {
   readonly partitions: number;
   readonly executors: Executors;
   readonly watch: ExecutorWatch;
@@ -153,11 +153,11 @@ export class SparkCluster implements Cluster, StoredLevels {
       if (!(await expandsAlike(this, depth, mayHaveOtherData))) throw differs(depth + 1);
   }
 
-  #refusal([what, remedy]: Obstacle): UserError {
+  #refusal([what, remedy]: ResumeObstacle): UserError {
     return wrongOption(`the search in ${this.#storage.url} ${what}; ${remedy}, or use a different --storage`);
   }
 
-  async #ask<Head>(head: object, data?: Uint8Array): Promise<Frame<Head>> {
+  async #ask<Head>(head: object, data?: Uint8Array): Promise<SparkFrame<Head>> {
     try {
       return await this.#driver.ask<Head>(head, data);
     } catch (error) {
@@ -167,7 +167,7 @@ export class SparkCluster implements Cluster, StoredLevels {
   }
 
   /** Runs a Spark job that reads or writes levels. */
-  async #job<Head>(head: object, data?: Uint8Array): Promise<Frame<Head>> {
+  async #job<Head>(head: object, data?: Uint8Array): Promise<SparkFrame<Head>> {
     const answer = await this.#ask<Head>(head, data).catch(async (error) => {
       await this.watch.explainFailure();
       throw error;
@@ -195,7 +195,7 @@ export class SparkCluster implements Cluster, StoredLevels {
     for (const note of this.#data.notes) this.#addNote(note);
   }
 
-  #addSeenByTask({ reads, observations }: Seen): void {
+  #addSeenByTask({ reads, observations }: ThreadObservations): void {
     const other = this.#data.addOthers(reads);
     if (other !== null)
       throw wrongOption(
@@ -212,28 +212,28 @@ export class SparkCluster implements Cluster, StoredLevels {
     return (await this.#ask<Committed>({ do: "read-commit", depth })).head.progressed;
   }
 
-  async initialBlocks(): Promise<readonly Found[]> {
+  async initialBlocks(): Promise<readonly PartitionBlock[]> {
     const { head, data } = await this.#job<{ partitions: number[]; lengths: number[] }>({
       do: "read-initial",
     });
     return partsOf(data, head.lengths).map((block, at) => ({ partition: head.partitions[at], block }));
   }
 
-  async begin(blocks: readonly Found[]): Promise<void> {
+  async begin(blocks: readonly PartitionBlock[]): Promise<void> {
     const lengths = blocks.map(({ block }) => block.length);
     const head = { do: "begin", partitions: blocks.map(({ partition }) => partition), lengths };
     await this.#job(head, Buffer.concat(blocks.map(({ block }) => block)));
   }
 
-  expand(level: Level, widths: readonly number[]): Promise<ExpandedLevel> {
+  expand(level: LevelToExpand, widths: readonly number[]): Promise<ExpandedLevel> {
     return this.#expanded(level, widths, true);
   }
 
-  count(level: Level, widths: readonly number[]): Promise<ExpandedLevel> {
+  count(level: LevelToExpand, widths: readonly number[]): Promise<ExpandedLevel> {
     return this.#expanded(level, widths, false);
   }
 
-  async #expanded(level: Level, widths: readonly number[], stores: boolean): Promise<ExpandedLevel> {
+  async #expanded(level: LevelToExpand, widths: readonly number[], stores: boolean): Promise<ExpandedLevel> {
     const { head } = await this.#job<{ counted: TaskReport[]; states: number; known: number }>({
       do: "expand",
       level,
@@ -272,7 +272,7 @@ export class SparkCluster implements Cluster, StoredLevels {
     await this.#ask({ do: "commit", committed });
   }
 
-  async mark(level: Level, target: number, above: readonly Marked[]): Promise<readonly Marked[]> {
+  async mark(level: LevelToExpand, target: number, above: readonly Marked[]): Promise<readonly Marked[]> {
     const sent = above.flatMap(({ marks, block }) => [marks, block]);
     const { head, data } = await this.#job<{ readonly lengths: readonly number[] }>(
       { do: "mark", level, target, lengths: sent.map(({ length }) => length) },

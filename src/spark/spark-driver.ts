@@ -11,10 +11,10 @@ import { EXIT, oneLine, UserError } from "../base/errors.ts";
 import { copyToScratch, removeTree } from "../base/files/scratch.ts";
 import { removeDirectory, temporaryDirectory } from "../base/os/temporary-directory.ts";
 import { hashOf, toolHash } from "../check/load/content-hash.ts";
-import { type Frame, frameOf, LENGTHS_BYTES, lengthsIn } from "./frames.ts";
+import { frameOf, LENGTHS_BYTES, lengthsIn, type SparkFrame } from "./frames.ts";
 import { whyEnded, whyFailed } from "./setup/failures.ts";
 
-export interface DriverOptions {
+export interface SparkDriverOptions {
   /** The value for `spark-submit --master`, or `session:PATH` to wait for the user's own driver at socket PATH. */
   readonly master: string;
   /** Spark settings, as `name=value`. */
@@ -59,7 +59,7 @@ export class SparkDriver {
   /** Called when the driver connects, sends bytes, or ends. */
   #changed: () => void = () => {};
 
-  constructor({ master, settings, node }: DriverOptions) {
+  constructor({ master, settings, node }: SparkDriverOptions) {
     // Test `node` only if it is the running binary. A binary that the user named may be for another kind of machine.
     if (node === process.execPath) expectPortable(node, this.#scratch);
     const path = master.startsWith(SESSION) ? master.slice(SESSION.length) : join(this.#scratch, "socket");
@@ -117,7 +117,7 @@ export class SparkDriver {
   }
 
   /** Sends a request and returns the answer. Throws a UserError if Spark fails, or has ended. */
-  async ask<Head>(head: object, data?: Uint8Array): Promise<Frame<Head>> {
+  async ask<Head>(head: object, data?: Uint8Array): Promise<SparkFrame<Head>> {
     await this.#until(() => this.#socket !== null);
     for (const part of frameOf(head, data)) this.#socket!.write(part);
     const lengths = lengthsIn(await this.#take(LENGTHS_BYTES));

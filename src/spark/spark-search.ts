@@ -27,13 +27,19 @@ import { type AskCoordinator, type ClusterFound, resultOnCluster, searchOn } fro
 import { type Progressed, progressOf } from "./counts.ts";
 import type { FileCopies } from "./data-reads.ts";
 import { environmentToSend } from "./environment.ts";
-import type { Job } from "./expanding-program.ts";
+import type { SparkJob } from "./expanding-program.ts";
 import type { Notify } from "./setup/executors.ts";
 import type { ClusterStorage } from "./setup/partitions.ts";
 import { StorageLock } from "./setup/storage-lock.ts";
 import { auditFirstStates } from "./short-audit.ts";
 import { type LocalSearch, openCluster } from "./spark-cluster.ts";
-import { DIST_URL, type DriverOptions, IMMUTABLE_URL, type SentFiles, SparkDriver } from "./spark-driver.ts";
+import {
+  DIST_URL,
+  IMMUTABLE_URL,
+  type SentFiles,
+  SparkDriver,
+  type SparkDriverOptions,
+} from "./spark-driver.ts";
 import type { Committed } from "./stored-search.ts";
 
 interface SparkHooks extends SearchHooks {
@@ -41,7 +47,11 @@ interface SparkHooks extends SearchHooks {
 }
 
 /** Returns a search function that starts and stops its own Spark driver. */
-export function sparkSearch(options: DriverOptions, storage: ClusterStorage, notify: Notify): SearchOnce {
+export function sparkSearch(
+  options: SparkDriverOptions,
+  storage: ClusterStorage,
+  notify: Notify,
+): SearchOnce {
   return async (spec, search, hooks) => {
     const stopped = stoppedBy(hooks, storage);
     let driver: SparkDriver | null = null;
@@ -196,14 +206,14 @@ function within(storage: ClusterStorage, name: string): ClusterStorage {
  * Writes job.json, the bundle's modules and the copies of data files for the cluster. The modules' imports are
  * redirected to the cluster's dscheck.
  */
-function filesOf(scratch: string, job: Omit<Job, "copies">, contents: FileCopies): SentFiles {
+function filesOf(scratch: string, job: Omit<SparkJob, "copies">, contents: FileCopies): SentFiles {
   const directory = dirname(job.bundle);
   const modules = readdirSync(directory)
     .filter((name) => name.endsWith(".mjs"))
     .map((name) => [name, redirected(readFileSync(join(directory, name), "utf8"))] as const);
   const copies = [...contents.keys()].map((name, at) => [name, `data-${at}`] as const);
   const data = copies.map(([name, copy]) => [copy, contents.get(name)!] as const);
-  const jobFile = ["job.json", JSON.stringify({ ...job, copies } satisfies Job)] as const;
+  const jobFile = ["job.json", JSON.stringify({ ...job, copies } satisfies SparkJob)] as const;
   return [...modules, ...data, jobFile].map(([name, content]) => {
     writeScratch(join(scratch, name), content);
     return [join(scratch, name), name];

@@ -34,9 +34,9 @@ export interface PresentSearch extends PresentSpec {
 }
 
 /** `what` completes the sentence "the search in the storage ...". */
-export type Obstacle = readonly [what: string, remedy: string];
+export type ResumeObstacle = readonly [what: string, remedy: string];
 
-export function ofOtherBuild({ about }: Committed, why: string): Obstacle {
+export function ofOtherBuild({ about }: Committed, why: string): ResumeObstacle {
   return [
     `was written by a different build of dscheck (${about.version}), ${why}`,
     "resume with the original installation",
@@ -44,7 +44,7 @@ export function ofOtherBuild({ about }: Committed, why: string): Obstacle {
 }
 
 /** Returns null if the commit allows a resume. The search must also pass data-check.ts and repetition.ts. */
-export function obstacleTo(committed: Committed, now: PresentSearch): Obstacle | null {
+export function obstacleTo(committed: Committed, now: PresentSearch): ResumeObstacle | null {
   const { about, progressed, format = 1, schema = now.schema } = withPresentPackage(committed, now);
   if (format > FORMATS.spark || about.engine > ENGINE)
     return ofOtherBuild(committed, "which is newer than this one");

@@ -12,7 +12,7 @@ import { AssumptionError, ParameterError, RuleError, SpecError } from "./errors.
 import { asLimit, needsNumber, UNLIMITED } from "./faults/amounts.ts";
 import { isStandardFault } from "./faults/index.ts";
 import { notesOfAmounts } from "./faults/unlimited.ts";
-import { type Answers, declareWithLookahead } from "./model/lookahead.ts";
+import { declareWithLookahead, type LookaheadAnswers } from "./model/lookahead.ts";
 import { Model } from "./model/model.ts";
 import {
   checkParameter,
@@ -203,7 +203,8 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     shortcutsOff: readonly string[] = [],
     shortcutsOn: readonly string[] = [],
   ): Model {
-    const guesses: Answers = (question, name) => question === "hasProperty" || Number(values[name]) > 0;
+    const guesses: LookaheadAnswers = (question, name) =>
+      question === "hasProperty" || Number(values[name]) > 0;
     return declareWithLookahead(guesses, (answers) =>
       this.#declare(values, answers, shortcutsOff, shortcutsOn),
     ).seal();
@@ -235,7 +236,7 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
 
   #declare(
     values: Readonly<Record<string, ParameterValue>>,
-    lookahead: Answers,
+    lookahead: LookaheadAnswers,
     shortcutsOff: readonly string[],
     shortcutsOn: readonly string[],
   ): Model {

@@ -107,16 +107,16 @@ export function takeObservations(): Observation[] {
 }
 
 /** Takes the observations of code that may run on unreachable states. It can pass them to `observe` later. */
-export interface Holder {
+export interface ObservationHolder {
   /** The keys that it needs no longer. It gets each other observation every time. */
   readonly known: ReadonlySet<unknown>;
   readonly hold: (key: string, observation: Observation) => void;
 }
 
-const holder = specScope.variable<Holder | null>(null);
+const holder = specScope.variable<ObservationHolder | null>(null);
 
 /** Calls `run`, and gives its observations to `next` instead of this thread's list. */
-export function holdingObservations<Result>(next: Holder, run: () => Result): Result {
+export function holdingObservations<Result>(next: ObservationHolder, run: () => Result): Result {
   const outer = holder.value;
   holder.value = next;
   try {

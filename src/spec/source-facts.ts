@@ -26,7 +26,7 @@ export function onlyRead(variable: string): string {
 }
 
 /** Line and column in the bundle. */
-export type Point = readonly [line: number, column: number];
+export type BundlePosition = readonly [line: number, column: number];
 /** The range of columns in which a stack trace may locate a call. */
 export type CallRange = readonly [line: number, first: number, last: number];
 
@@ -40,16 +40,20 @@ export interface SourceFacts {
    * The first location of each field name, of `byzantineQuorum()`, of ASSERT_CALL, of CRASH_OUTCOME, of `computesWith`, of `onlyRead`,
    * of each message type in the form `type: "Ask"`, and of each `instanceof Entry`.
    */
-  readonly words: readonly (readonly [word: string, at: Point])[];
+  readonly words: readonly (readonly [word: string, at: BundlePosition])[];
   /** The likely slips in the spec's own code (sanitizer/lint/slips.ts). */
-  readonly slips: readonly (readonly [kind: string, name: string, message: string, at: Point])[];
+  readonly slips: readonly (readonly [kind: string, name: string, message: string, at: BundlePosition])[];
   /**
    * Whether side effects in the spec's functions may reveal the order in which a collection is iterated. With
    * "ifSplit", they may do so only if the search splits variables.
    */
   readonly recordsCalls: "always" | "ifSplit" | "never";
   /** The variables that the bundle watches for changes. It identifies them by index (sanitizer/outer-changes.ts). */
-  readonly watched: readonly (readonly [name: string, kind: "module" | "closure" | "package", at: Point])[];
+  readonly watched: readonly (readonly [
+    name: string,
+    kind: "module" | "closure" | "package",
+    at: BundlePosition,
+  ])[];
   /** Whether the thread may run other specs after this one (sanitizer/reuse/self-contained.ts). */
   readonly isSelfContained: boolean;
   /** The first line of each source file in the bundle. `isOwn` is null for a module that the loader generated. */

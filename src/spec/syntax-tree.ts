@@ -8,8 +8,8 @@ import { specScope } from "../base/spec-scope.ts";
 import { unwrapped } from "./notes.ts";
 
 /** A node of the syntax tree. The `type` of a TypeScript node begins with "TS". */
-export type Node = AnyNode;
-export type NodeOf<Type extends Node["type"]> = Extract<Node, { readonly type: Type }>;
+export type SyntaxNode = AnyNode;
+export type NodeOf<Type extends SyntaxNode["type"]> = Extract<SyntaxNode, { readonly type: Type }>;
 
 export type FunctionNode = NodeOf<"FunctionDeclaration" | "FunctionExpression" | "ArrowFunctionExpression">;
 
@@ -19,7 +19,7 @@ const FUNCTIONS: ReadonlySet<string> = new Set([
   "ArrowFunctionExpression",
 ]);
 
-export function isFunction(node: Node): node is FunctionNode {
+export function isFunction(node: SyntaxNode): node is FunctionNode {
   return FUNCTIONS.has(node.type);
 }
 
@@ -56,7 +56,7 @@ function parseFunction(text: string): FunctionNode | null {
   return method?.type === "MethodDefinition" ? method.value : null;
 }
 
-function parseExpression(text: string): Node | null {
+function parseExpression(text: string): SyntaxNode | null {
   try {
     return Parser.parseExpressionAt(text, 0, OUT_OF_CONTEXT);
   } catch (error) {
@@ -66,8 +66,8 @@ function parseExpression(text: string): Node | null {
 }
 
 /** Returns the children of a node in source order, without type annotations. */
-export function partsOf(node: Node): Node[] {
-  const parts: Node[] = [];
+export function partsOf(node: SyntaxNode): SyntaxNode[] {
+  const parts: SyntaxNode[] = [];
   const values = Object.values(node);
   // An indexed loop is faster before V8 has optimized it, and this runs for every node whenever a spec is linted.
   for (let at = 0; at < values.length; at++) {
@@ -79,49 +79,50 @@ export function partsOf(node: Node): Node[] {
   return parts;
 }
 
-function isPart(value: Node | null): boolean {
+function isPart(value: SyntaxNode | null): boolean {
   return typeof value?.type === "string" && !isType(value);
 }
 
 const HOLDS_EXPRESSION = /^TS(?:As|Satisfies|NonNull|Instantiation)Expression$|^TSTypeAssertion$/;
 
-function isType({ type }: Node): boolean {
+function isType({ type }: SyntaxNode): boolean {
   return type.startsWith("TS") && !HOLDS_EXPRESSION.test(type);
 }
 
 /** Returns the variables and members that an assignment to `pattern` writes. */
-export function targetsOf(pattern: Node): Node[] {
+export function targetsOf(pattern: SyntaxNode): SyntaxNode[] {
   switch (pattern.type) {
     case "ObjectPattern":
       return pattern.properties.flatMap((one) =>
-        targetsOf((one.type === "RestElement" ? one.argument : one.value) as Node),
+        targetsOf((one.type === "RestElement" ? one.argument : one.value) as SyntaxNode),
       );
     case "ArrayPattern":
-      return pattern.elements.flatMap((one) => (one === null ? [] : targetsOf(one as Node)));
+      return pattern.elements.flatMap((one) => (one === null ? [] : targetsOf(one as SyntaxNode)));
     case "AssignmentPattern":
-      return targetsOf(pattern.left as Node);
+      return targetsOf(pattern.left as SyntaxNode);
     case "RestElement":
-      return targetsOf(pattern.argument as Node);
+      return targetsOf(pattern.argument as SyntaxNode);
     default:
       return [pattern];
   }
 }
 
 /** Whether `node` or a part of it passes `test`. Does not look into nested functions. */
-export function hasPart(node: Node, test: (part: Node) => boolean): boolean {
+export function hasPart(node: SyntaxNode, test: (part: SyntaxNode) => boolean): boolean {
   return test(node) || partsOf(node).some((part) => !isFunction(part) && hasPart(part, test));
 }
 
-export const returnsValue = (node: Node): boolean => node.type === "ReturnStatement" && node.argument != null;
+export const returnsValue = (node: SyntaxNode): boolean =>
+  node.type === "ReturnStatement" && node.argument != null;
 
 /** Returns a node and all nodes below it, also those of nested functions. */
-export function nodesOf(node: Node): Node[] {
+export function nodesOf(node: SyntaxNode): SyntaxNode[] {
   return [node, ...partsOf(node).flatMap(nodesOf)];
 }
 
 /** Returns the expressions that a function itself returns or yields. */
-export function resultsOf({ body }: FunctionNode): Node[] {
-  const resultsIn = (node: Node): Node[] => {
+export function resultsOf({ body }: FunctionNode): SyntaxNode[] {
+  const resultsIn = (node: SyntaxNode): SyntaxNode[] => {
     if (node.type === "ReturnStatement" || node.type === "YieldExpression")
       return node.argument ? [node.argument] : [];
     return isFunction(node) ? [] : partsOf(node).flatMap(resultsIn);
@@ -130,7 +131,7 @@ export function resultsOf({ body }: FunctionNode): Node[] {
 }
 
 /** Returns the identifiers in `node` that may mean the variable `name` of the scope around it. */
-export function usesOf(name: string, node: Node): Node[] {
+export function usesOf(name: string, node: SyntaxNode): SyntaxNode[] {
   if (node.type === "Identifier") return node.name === name ? [node] : [];
   if (node.type === "MemberExpression" && !node.computed) return usesOf(name, node.object);
   if (node.type === "Property" && !node.computed) return usesOf(name, node.value);
@@ -151,7 +152,9 @@ export function readsArguments(tree: FunctionNode): boolean {
 }
 
 /** Returns the name of the method that a node calls, and its object; null if the node is no such call. */
-export function methodCallOf(node: Node): { readonly name: string; readonly object: Node } | null {
+export function methodCallOf(
+  node: SyntaxNode,
+): { readonly name: string; readonly object: SyntaxNode } | null {
   if (node.type !== "CallExpression" || node.callee.type !== "MemberExpression") return null;
   const { object, property, computed } = node.callee;
   if (property.type === "Literal") return { name: String(property.value), object };

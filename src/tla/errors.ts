@@ -2,17 +2,15 @@
 import type { SourceLocation } from "../spec/call-site.ts";
 import { SpecError } from "../spec/errors.ts";
 
-export type Place = SourceLocation;
-
 /** Why a specification is refused before the search. */
-export type Refusal = "syntax" | "meaning" | "config" | "unsupported" | "assumption";
+export type RefusalKind = "syntax" | "meaning" | "config" | "unsupported" | "assumption";
 
 /** The specification cannot be checked. The message does not repeat the place. */
 export class TlaError extends SpecError {
   override readonly name = "TlaError";
-  readonly refusal: Refusal;
-  readonly at: Place;
-  constructor(refusal: Refusal, place: Place, message: string) {
+  readonly refusal: RefusalKind;
+  readonly at: SourceLocation;
+  constructor(refusal: RefusalKind, place: SourceLocation, message: string) {
     super(message);
     this.refusal = refusal;
     this.at = place;
@@ -21,7 +19,7 @@ export class TlaError extends SpecError {
 
 /** An ASSUME has the value FALSE. */
 export class FalseAssumption extends TlaError {
-  constructor(place: Place, name: string) {
+  constructor(place: SourceLocation, name: string) {
     super("assumption", place, `the assumption ${name && `${name} `}is false`);
   }
 }
@@ -29,21 +27,21 @@ export class FalseAssumption extends TlaError {
 /** No declaration or definition of a name is visible where the name is used. */
 export class UndefinedName extends TlaError {
   readonly missing: string;
-  constructor(place: Place, missing: string, remedy: string) {
+  constructor(place: SourceLocation, missing: string, remedy: string) {
     super("meaning", place, `${missing === "-." ? "unary -" : missing} is not defined${remedy}`);
     this.missing = missing;
   }
 }
 
-export function wrong(place: Place, message: string): TlaError {
+export function wrong(place: SourceLocation, message: string): TlaError {
   return new TlaError("meaning", place, message);
 }
 
-export function misconfigured(place: Place, message: string): TlaError {
+export function misconfigured(place: SourceLocation, message: string): TlaError {
   return new TlaError("config", place, message);
 }
 
-export function unsupported(place: Place, construct: string, remedy = ""): TlaError {
+export function unsupported(place: SourceLocation, construct: string, remedy = ""): TlaError {
   return new TlaError("unsupported", place, `${construct} is not supported${remedy && `; ${remedy}`}`);
 }
 
@@ -51,7 +49,7 @@ export function unsupported(place: Place, construct: string, remedy = ""): TlaEr
 export class NoValue extends Error {
   override readonly name = "NoValue";
   /** The innermost expression that failed. It is set before the error leaves a compiled formula. */
-  at: Place | null = null;
+  at: SourceLocation | null = null;
 }
 
 export class FalseAssertion extends NoValue {}

@@ -1,5 +1,5 @@
 /** Finds likely mistakes in a spec and its configuration that are visible before the search. */
-import type { Remark } from "../spec/model/front-end.ts";
+import type { FrontEndRemark } from "../spec/model/front-end.ts";
 import { pluscalRemark } from "./pluscal.ts";
 import type { Program } from "./program.ts";
 import type { SourceText } from "./sources.ts";
@@ -9,7 +9,7 @@ import { flattened } from "./terms/substitute.ts";
 import { textOf } from "./values/text.ts";
 import { FiniteSet } from "./values/value.ts";
 
-export function mistakesIn(program: Program, modules: readonly SourceText[]): Remark[] {
+export function mistakesIn(program: Program, modules: readonly SourceText[]): FrontEndRemark[] {
   const { invariants, properties } = program;
   const remarks = modules.flatMap((module) => pluscalRemark(module) ?? []);
   const warn = ({ name, place }: Name, message: string) => remarks.push({ name, location: place, message });
@@ -28,7 +28,7 @@ export function mistakesIn(program: Program, modules: readonly SourceText[]): Re
   return [...remarks, ...smallSymmetrySets(program)];
 }
 
-function smallSymmetrySets(program: Program): Remark[] {
+function smallSymmetrySets(program: Program): FrontEndRemark[] {
   if (program.permutations === null) return [];
   const { name, term } = program.permutations;
   if (program.drawsInSearch) {

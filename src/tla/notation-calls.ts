@@ -3,18 +3,20 @@
  * operator are appended: `Send(n1, 7, to = n2)`. An argument that is not constant is printed as source text. If a call
  * has such an argument, the names that `\E` binds outside the operator are appended too.
  */
+
+import type { SourceLocation } from "../spec/call-site.ts";
 import type { ActionDefinition } from "../spec/model/definitions.ts";
-import type { Shown } from "../spec/model/formulas.ts";
+import type { ItfValue } from "../spec/model/formulas.ts";
 import { NO_STATE } from "./compile/frame.ts";
-import { attempt, type Place } from "./errors.ts";
+import { attempt } from "./errors.ts";
 import type { TlaAction } from "./model/split.ts";
 import type { TlaModel } from "./model/tla-model.ts";
 import { factsOf, LEVEL, levelOf } from "./terms/level.ts";
 import { childrenOf, localsOf, type Term } from "./terms/term.ts";
 import { textOf } from "./values/text.ts";
-import type { Value } from "./values/value.ts";
+import type { TlaValue } from "./values/value.ts";
 
-export function declareCalls(tla: TlaModel, shown: (value: Value) => Shown): void {
+export function declareCalls(tla: TlaModel, shown: (value: TlaValue) => ItfValue): void {
   const { actions, properties } = tla.model;
   for (const [at, declared] of actions.entries()) {
     const action = tla.actions.find(({ name }) => name === declared.name)!;
@@ -42,7 +44,7 @@ function namerOf({ path, definitionName }: TlaAction): number {
 function callOf(
   tla: TlaModel,
   action: TlaAction,
-  shown: (value: Value) => Shown,
+  shown: (value: TlaValue) => ItfValue,
 ): NonNullable<ActionDefinition["call"]> {
   const { path, parameters, locals, definitionName } = action;
   const at = namerOf(action);
@@ -53,7 +55,7 @@ function callOf(
       : [];
   const written = call?.kind === "call" ? call.written : undefined;
   const inner = path.slice(at + 1).flatMap(localsOf);
-  const compiled: ((state: typeof NO_STATE, row: readonly Value[]) => Value)[] = [];
+  const compiled: ((state: typeof NO_STATE, row: readonly TlaValue[]) => TlaValue)[] = [];
   return (bound) => {
     const row = parameters.map((name) => tla.fromStored(bound[name]));
     const given = args.map(({ name, term }, n) => {
@@ -84,7 +86,7 @@ function callOf(
 }
 
 /** Returns where a term begins. For an infix operation, `place` is the operator and not the start. */
-export function startOf(term: Term): Place {
+export function startOf(term: Term): SourceLocation {
   const [first] = childrenOf(term);
   const { file, line, column } = term.place;
   const inner = first && startOf(first);

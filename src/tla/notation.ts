@@ -4,9 +4,9 @@
  * shown in quotes instead, inside ITF's tag `#unserializable`.
  */
 
-import type { Shown } from "../spec/model/formulas.ts";
+import type { ItfValue } from "../spec/model/formulas.ts";
 import type { FrontEnd } from "../spec/model/front-end.ts";
-import type { ShownState } from "../spec/model/ordered.ts";
+import type { ItfVariables } from "../spec/model/ordered.ts";
 import { carriersOf } from "./guess/carriers.ts";
 import { networksOf } from "./guess/networks.ts";
 import { guessedNodes, nameOfNode } from "./guess/nodes.ts";
@@ -16,7 +16,7 @@ import { declareCalls } from "./notation-calls.ts";
 import type { Program } from "./program.ts";
 import { areSame, same } from "./values/order.ts";
 import { isFieldName, textOf } from "./values/text.ts";
-import { Atom, FiniteSet, isModelValue, keysOf, Mapping, type Value } from "./values/value.ts";
+import { Atom, FiniteSet, isModelValue, keysOf, Mapping, type TlaValue } from "./values/value.ts";
 
 type Printing = Pick<
   FrontEnd,
@@ -27,7 +27,7 @@ type Printing = Pick<
 export function declareNotation(tla: TlaModel): Printing {
   const { program } = tla;
   const modelValues = program.names.modelValues;
-  const shown = (value: Value): Shown => shownValue(value, modelValues);
+  const shown = (value: TlaValue): ItfValue => shownValue(value, modelValues);
   declareCalls(tla, shown);
   return {
     modelValues,
@@ -90,21 +90,21 @@ function nodesOf(program: Program): Pick<Printing, "variables" | "idSets"> {
 
 export function shownState(
   program: Program,
-  values: readonly Value[],
+  values: readonly TlaValue[],
   modelValues: readonly string[] = program.names.modelValues,
-): ShownState {
+): ItfVariables {
   return Object.fromEntries(
     program.variables.map(({ name, index }) => [name, shownValue(values[index], modelValues)]),
   );
 }
 
-export function shownValue(value: Value, modelValues: readonly string[]): Shown {
+export function shownValue(value: TlaValue, modelValues: readonly string[]): ItfValue {
   if (typeof value !== "object") return value;
   if (value instanceof Atom)
     return value.isModelValue || !modelValues.includes(value.text)
       ? value.text
       : { "#unserializable": textOf(value) };
-  const shown = (inner: Value): Shown => shownValue(inner, modelValues);
+  const shown = (inner: TlaValue): ItfValue => shownValue(inner, modelValues);
   if (value instanceof FiniteSet) return { "#set": value.members.map(shown) };
   const { keys } = value;
   const values = value.values.map(shown);

@@ -4,7 +4,7 @@
  * pluscal-phrases.ts looks for the algorithm's expressions in the translation instead.
  */
 import { crc32 } from "node:zlib";
-import type { Remark } from "../spec/model/front-end.ts";
+import type { FrontEndRemark } from "../spec/model/front-end.ts";
 import { missingPhrase } from "./pluscal-phrases.ts";
 import type { SourceText } from "./sources.ts";
 
@@ -12,15 +12,15 @@ const ALGORITHM = /--(?:fair\s+)?algorithm\s+\w+/;
 const TRANSLATION = /^.*\bBEGIN +TRANSLATION\b(.*)\n((?:.*\n)*?).*\bEND +TRANSLATION\b/m;
 
 /** A thread declares its model more than once. */
-const remarks = new WeakMap<SourceText, Remark | null>();
+const remarks = new WeakMap<SourceText, FrontEndRemark | null>();
 
 /** Returns a warning about a module's algorithm. Returns null if there is no algorithm or no problem. */
-export function pluscalRemark(source: SourceText): Remark | null {
+export function pluscalRemark(source: SourceText): FrontEndRemark | null {
   if (!remarks.has(source)) remarks.set(source, remarkAbout(source));
   return remarks.get(source)!;
 }
 
-function remarkAbout({ file, text: given }: SourceText): Remark | null {
+function remarkAbout({ file, text: given }: SourceText): FrontEndRemark | null {
   const whole = given.replaceAll("\r\n", "\n");
   const start = Math.max(0, whole.search(/-{4,}\s*MODULE\b/));
   const end = whole.slice(start).search(/^={4,}/m);
@@ -28,7 +28,7 @@ function remarkAbout({ file, text: given }: SourceText): Remark | null {
   const header = ALGORITHM.exec(text);
   if (header === null || !isInBlockComment(text.slice(0, header.index))) return null;
   const location = { file, line: text.slice(0, header.index).split("\n").length, column: 1 };
-  const remark = (problem: string): Remark => ({
+  const remark = (problem: string): FrontEndRemark => ({
     name: "PlusCal",
     location,
     message: `${problem}; dscheck checks only the TLA+ translation, so run the PlusCal translator`,

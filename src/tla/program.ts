@@ -1,5 +1,6 @@
 /** A specification with its configuration: the formulas to check, and a compiler to evaluate terms. */
 
+import type { SourceLocation } from "../spec/call-site.ts";
 import { noteOrderRead } from "../spec/values/order-reads.ts";
 import { Compiler } from "./compile/compiler.ts";
 import { Frame, NO_STATE } from "./compile/frame.ts";
@@ -8,7 +9,6 @@ import {
   FalseAssumption,
   misconfigured,
   NoValue,
-  type Place,
   TlaError,
   TooDeep,
   unsupported,
@@ -21,14 +21,14 @@ import { LIVE, Run } from "./run/run.ts";
 import type { SourceText } from "./sources.ts";
 import { textsInOrder } from "./string-order.ts";
 import {
-  type Config,
   type ConfigConstant,
   parseConfig,
   parseConfigValue,
   type Section,
+  type TlcConfig,
 } from "./syntax/config.ts";
 import { parseExpression, parseModule } from "./syntax/parser.ts";
-import { Answers, type Environment } from "./terms/answers.ts";
+import { type EnvironmentVariables, TlcQueries } from "./terms/answers.ts";
 import { configure } from "./terms/configure.ts";
 import { useOf } from "./terms/effects.ts";
 import { beginsWithFalse } from "./terms/false-start.ts";
@@ -37,10 +37,10 @@ import { Modules, type NamedTerm } from "./terms/modules.ts";
 import { unfolded } from "./terms/substitute.ts";
 import { isOperation, operation, type Term, termsIn, type Variable } from "./terms/term.ts";
 import { drawsIn } from "./uncovered.ts";
-import { Names } from "./values/names.ts";
+import { AtomTable } from "./values/names.ts";
 import { Symmetry } from "./values/symmetry.ts";
 import { textOf } from "./values/text.ts";
-import { type Atom, hasSymmetric, type Value } from "./values/value.ts";
+import { type Atom, hasSymmetric, type TlaValue } from "./values/value.ts";
 
 export type { NamedTerm };
 
@@ -50,7 +50,7 @@ export interface ProgramInput {
   readonly config: SourceText;
   /** Values that override constants of the configuration, in .cfg syntax. */
   readonly constants?: Readonly<Record<string, string>>;
-  readonly environment?: Environment;
+  readonly environment?: EnvironmentVariables;
   readonly files?: DataFiles;
   readonly seed?: number | undefined;
   /** The value of `--message-fields`: `FROM,TO` or `none`. Without it, the fields are guessed. */
@@ -70,7 +70,7 @@ const LEVEL_NAMES = ["a constant expression", "a state-level expression", "an ac
 
 export class Program {
   readonly name: string;
-  readonly names: Names;
+  readonly names: AtomTable;
   readonly variables: readonly Variable[];
   /** `init` and `next` are null in a module that only tests assumptions. `variables` is then empty. */
   readonly init: Term | null;
@@ -92,7 +92,7 @@ export class Program {
   readonly symmetry: Symmetry | null;
   readonly permutations: NamedTerm | null;
   /** The place of a SYMMETRY that is not applied because it lacks some permutations of its sets; else null. */
-  readonly partialSymmetry: Place | null;
+  readonly partialSymmetry: SourceLocation | null;
   /**
    * Whether a formula other than Init and ASSUME draws random values. If so, SYMMETRY is not applied, because two
    * symmetric states would draw different values.
@@ -102,7 +102,7 @@ export class Program {
   readonly compiler: Compiler;
   readonly run = new Run();
   readonly modules: Modules;
-  readonly #config: Config;
+  readonly #config: TlcConfig;
   #isAssumed = false;
 
   constructor(input: ProgramInput) {
@@ -112,8 +112,8 @@ export class Program {
     const constants = withValues(this.#config.constants, input);
     this.name = root.name;
     this.messageFields = input.messageFields;
-    this.names = new Names(textsInOrder(constants, files));
-    const answers = new Answers(
+    this.names = new AtomTable(textsInOrder(constants, files));
+    const answers = new TlcQueries(
       this.names,
       input.environment ?? new Map(),
       constants.map(({ name }) => name),
@@ -212,7 +212,7 @@ export class Program {
     }
   }
 
-  constant(term: Term): Value {
+  constant(term: Term): TlaValue {
     return this.compiler.value(term)(NO_STATE, []);
   }
 
@@ -221,7 +221,7 @@ export class Program {
   }
 
   /** Compiles a term to a function whose states are arrays of variable values. */
-  evaluator(term: Term): (state: readonly Value[], next: readonly Value[] | null) => Value {
+  evaluator(term: Term): (state: readonly TlaValue[], next: readonly TlaValue[] | null) => TlaValue {
     const compiled = this.compiler.value(term);
     return (state, next) => {
       const frame = Frame.of(state);

@@ -1,5 +1,6 @@
 /** Reproduces the order in which TLC first reads each word of a spec. TLC sorts strings and model values that way. */
-import type { Place } from "./errors.ts";
+
+import type { SourceLocation } from "../spec/call-site.ts";
 import { MODULES, STRINGS } from "./library/module-facts.ts";
 import type { ConfigConstant, ConfigValue } from "./syntax/config.ts";
 import type { ParsedFile } from "./syntax/parser.ts";
@@ -84,7 +85,7 @@ export function readingOf({ module, imports, tokens }: ParsedFile): Reading {
   };
 }
 
-type PlacedString = { readonly text: string; readonly place: Place };
+type PlacedString = { readonly text: string; readonly place: SourceLocation };
 
 /** Collects the strings in a syntax tree. In `{e : x \in S}`, the strings of S come before those of e. */
 function stringsIn(node: unknown, found: PlacedString[]): PlacedString[] {

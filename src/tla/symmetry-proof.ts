@@ -9,7 +9,7 @@
  * The proof covers values, not errors. `\E` and `\A` stop at the first member that decides them, so an error at a later
  * member may depend on the order.
  */
-import type { Use } from "../spec/model/ordered.ts";
+import type { OperatorUse } from "../spec/model/ordered.ts";
 import type { Program } from "./program.ts";
 import { isFixed } from "./terms/level.ts";
 import { childrenOf, type Term, termsIn } from "./terms/term.ts";
@@ -40,7 +40,7 @@ const LISTED_MAX = 2 ** 14;
  * Returns a construct that defeats the proof, or null if the spec is symmetric or has no SYMMETRY. `selected` names the
  * invariants and properties that are checked; null for all.
  */
-export function asymmetryIn(program: Program, selected: readonly string[] | null): Use | null {
+export function asymmetryIn(program: Program, selected: readonly string[] | null): OperatorUse | null {
   const { symmetry, next, invariants, properties, constraints, actionConstraints } = program;
   if (symmetry === null || next === null) return null;
   const checked = [...invariants, ...properties].filter(({ name }) => selected?.includes(name) ?? true);

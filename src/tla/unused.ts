@@ -1,6 +1,8 @@
 /** Finds the parts of a spec and of its configuration that have no effect on a check, for warnings in the report. */
-import type { Remark } from "../spec/model/front-end.ts";
-import { type Place, TlaError, UndefinedName } from "./errors.ts";
+
+import type { SourceLocation } from "../spec/call-site.ts";
+import type { FrontEndRemark } from "../spec/model/front-end.ts";
+import { TlaError, UndefinedName } from "./errors.ts";
 import type { Program } from "./program.ts";
 import type { SourceText } from "./sources.ts";
 import { parseConfig } from "./syntax/config.ts";
@@ -8,10 +10,10 @@ import { KEYWORDS } from "./syntax/symbols.ts";
 import { variablesOf } from "./temporal/closed.ts";
 import { refusalOf } from "./terms/supported.ts";
 
-export function unusedIn(program: Program, config: SourceText): Remark[] {
+export function unusedIn(program: Program, config: SourceText): FrontEndRemark[] {
   const { alias, subscript, variables } = program;
-  const remarks: Remark[] = [];
-  const say = (name: string, location: Place, message: string): void =>
+  const remarks: FrontEndRemark[] = [];
+  const say = (name: string, location: SourceLocation, message: string): void =>
     void remarks.push({ name, message, location });
   const refusal = alias && refusalOf(alias.term);
   if (refusal !== null) say("ALIAS", refusal.at, `ALIAS ${alias!.name} is not applied: ${refusal.message}`);

@@ -1,21 +1,21 @@
 /** The plain data that the main thread and the workers exchange for one batch of walks. */
 
-import type { ParameterValues } from "../search/bounds/declare.ts";
+import type { ParameterAssignment } from "../search/bounds/declare.ts";
 import type { VariedChoice } from "../search/bounds/space.ts";
 import type { FinderMethod, FixedSizes } from "../search/methods/simulation-result.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
 import type { CausedFailure, KnownCauses } from "./causes/traced.ts";
 import type { FinderOrder, TrackReport } from "./finder/order.ts";
-import type { Answers } from "./progress/answers.ts";
+import type { FairRunTally } from "./progress/answers.ts";
 
 /** A property that an exhaustive search has found to hold with these parameters. */
 export interface Holding {
   readonly property: string;
-  readonly parameters: ParameterValues;
+  readonly parameters: ParameterAssignment;
 }
 
 /** Returns the properties that are known to hold with these parameters. */
-export function holdingWith(holding: readonly Holding[], values: ParameterValues): string[] {
+export function holdingWith(holding: readonly Holding[], values: ParameterAssignment): string[] {
   return holding
     .filter(({ parameters }) =>
       Object.keys({ ...parameters, ...values }).every((name) => parameters[name] === values[name]),
@@ -119,7 +119,7 @@ export interface WalkReport {
   /** The number of walks on which the progress test had a result, and the steps of all its fair runs. */
   progressTests: number;
   fairSteps: number;
-  readonly answers: Answers;
+  readonly answers: FairRunTally;
   cutTests: CutTest[];
   /** The number of steps of each action. */
   readonly taken: Map<string, number>;
@@ -129,24 +129,24 @@ export interface WalkReport {
   /** Only the bug finder sets this, and leaves the counts at 0. */
   track?: TrackReport;
   /** It replaces an earlier candidate of the same walk. */
-  candidate?: Candidate;
+  candidate?: UnconfirmedFailure;
   /** The number of a walk that has ended the batch because its progress test needs more patience. */
   impatientWalk?: number;
 }
 
 /** The failure of a walk, which a search has yet to confirm. */
-export interface Candidate {
+export interface UnconfirmedFailure {
   /** The number of the walk or, in the bug finder, the rank of the slice. */
   readonly walk: number;
   /** Set by the bug finder. */
   readonly method?: FinderMethod;
   readonly failure: string;
   /** Null until the worker has converted the path. On a library, that takes driver commands. */
-  readonly route: Route | null;
+  readonly route: GuidedSearchInput | null;
 }
 
 /** The input of a guided search. */
-export interface Route {
+export interface GuidedSearchInput {
   /** The path; see guide.ts. */
   readonly guide: string;
   /** Whether the path keeps the messages that a written `m.ignore` test drops. */
@@ -154,7 +154,7 @@ export interface Route {
   /** Set if the progress test has found the failure. */
   readonly testsProgress?: true;
   /** The parameters whose values differ from the given ones. */
-  readonly parameters: ParameterValues;
+  readonly parameters: ParameterAssignment;
   /** Set if the batch names causes. */
   readonly caused?: CausedFailure;
 }

@@ -3,7 +3,7 @@
 import { emptyReport, type SeenHashes, type WalkReport } from "./batch.ts";
 import { addAnswers, hasResult } from "./progress/answers.ts";
 import type { SampledTest } from "./progress/sampling.ts";
-import type { Path, WalkedSystem } from "./system.ts";
+import type { WalkedSystem, WalkTrace } from "./system.ts";
 
 const REPORT_MS = 200;
 
@@ -50,7 +50,7 @@ export class Coverage {
   note<State>(
     number: number,
     system: WalkedSystem<State>,
-    { start, steps, failure }: Path<State>,
+    { start, steps, failure }: WalkTrace<State>,
     { tested = null, isSkipped = false }: Partial<Pick<EndedWalk, "tested" | "isSkipped">> = {},
   ): void {
     const values: number[] = [];

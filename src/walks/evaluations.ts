@@ -5,7 +5,7 @@ import { ROW } from "../engine/evaluation/evaluation-tree.ts";
 import { SENDING } from "../spec/state/state-variable.ts";
 
 /** One outcome of an evaluation. */
-export interface Effect {
+export interface OutcomeEffect {
   /** Pairs of a slot and a code; see CompiledOutcome. */
   readonly writes: readonly number[];
   /** Pairs of a link's slot and a message, in the order of the sends. */
@@ -18,15 +18,15 @@ export interface Effect {
   readonly passesBound: boolean;
 }
 
-export interface Evaluation {
-  readonly outcomes: readonly Effect[];
+export interface DecodedEvaluation {
+  readonly outcomes: readonly OutcomeEffect[];
   readonly threw: boolean;
   /** The ordinals of the networks on whose content the evaluation depends, for example through `sendOnce`. */
   readonly networksRead: readonly number[];
 }
 
 /** Most evaluations find the action disabled. They share this object, unless they read a network. */
-const DISABLED: Evaluation = { outcomes: [], threw: false, networksRead: [] };
+const DISABLED: DecodedEvaluation = { outcomes: [], threw: false, networksRead: [] };
 
 /** The cache is emptied at this size. */
 const ROWS_MAX = 2 ** 15;
@@ -35,7 +35,7 @@ export class Evaluations {
   readonly #engine: Engine;
   readonly #isLink: readonly boolean[];
   /** By the position of the row, while the tree has the version `#version`. */
-  readonly #decoded = new Map<number, Evaluation>();
+  readonly #decoded = new Map<number, DecodedEvaluation>();
   #version = -1;
 
   constructor(engine: Engine) {
@@ -44,7 +44,7 @@ export class Evaluations {
   }
 
   /** `message` is -1 for a move that receives none. */
-  of(state: Int32Array, { ordinal }: { readonly ordinal: number }, message: number): Evaluation {
+  of(state: Int32Array, { ordinal }: { readonly ordinal: number }, message: number): DecodedEvaluation {
     const { transitions } = this.#engine;
     const row = transitions.evaluate(transitions.instances[ordinal], message, state);
     // A row that is not memoized has no position.
@@ -61,11 +61,11 @@ export class Evaluations {
     return evaluation;
   }
 
-  #decode(row: number): Evaluation {
+  #decode(row: number): DecodedEvaluation {
     const { transitions, parts } = this.#engine;
     const { rows } = transitions.trees;
     const networksRead: number[] = [];
-    const outcomes: Effect[] = [];
+    const outcomes: OutcomeEffect[] = [];
     let at = row + ROW.reads;
     for (const end = at + rows[row + ROW.readCount]; at < end; at++) {
       const slot = (rows[at] & (BEYOND - 1)) % this.#isLink.length;
@@ -86,9 +86,9 @@ export class Evaluations {
 
   #effectOf(
     writes: readonly number[],
-    { isFault, passesBound }: Pick<Effect, "isFault" | "passesBound">,
+    { isFault, passesBound }: Pick<OutcomeEffect, "isFault" | "passesBound">,
     networksRead: number[],
-  ): Effect {
+  ): OutcomeEffect {
     const { parts, transitions } = this.#engine;
     const sends: number[] = [];
     const variables: number[] = [];
@@ -106,11 +106,11 @@ export class Evaluations {
 }
 
 /** An event is a step that uses up something: a budget, a bound or a fault. Timeouts and client requests usually are events. */
-export function isEvent({ spendsBudget, passesBound, isFault }: Effect): boolean {
+export function isEvent({ spendsBudget, passesBound, isFault }: OutcomeEffect): boolean {
   return spendsBudget || passesBound || isFault;
 }
 
-export function changesVariable({ variables }: Effect, from: Int32Array, to: Int32Array): boolean {
+export function changesVariable({ variables }: OutcomeEffect, from: Int32Array, to: Int32Array): boolean {
   for (const slot of variables) if (from[slot] !== to[slot]) return true;
   return false;
 }

@@ -18,12 +18,12 @@ import { memoryNeeds } from "../search/worker.ts";
 import type { Model } from "../spec/model/model.ts";
 import { keepMessages, ModelSystem } from "./model-system.ts";
 import { testedPath } from "./progress/violation.ts";
-import type { Path, Step, System } from "./system.ts";
+import type { System, WalkStep, WalkTrace } from "./system.ts";
 
 const BASE = 36;
 const ENGINE_BYTES_MAX = 2 ** 30;
 
-export function guideOf<State>(system: System<State>, { start, steps }: Path<State>): string {
+export function guideOf<State>(system: System<State>, { start, steps }: WalkTrace<State>): string {
   const words = steps.map(({ offer, outcome }, at) => {
     const offers = system.offersOf(steps[at - 1]?.to ?? system.starts[start], offer.move);
     const numbers = [
@@ -46,12 +46,12 @@ export function statesOf<State>(system: System<State>, guide: string): State[] {
 }
 
 /** Returns null if the system lacks the guide's initial state. Does not check the steps. */
-export function pathOfGuide<State>(system: System<State>, guide: string): Path<State> | null {
+export function pathOfGuide<State>(system: System<State>, guide: string): WalkTrace<State> | null {
   const [[start], ...steps] = guide
     .split(".")
     .map((word) => word.split("-").map((one) => Number.parseInt(one, BASE)));
   if (start >= system.starts.length) return null;
-  const taken: Step<State>[] = [];
+  const taken: WalkStep<State>[] = [];
   for (const [ordinal, rank = 0, outcome = 0] of steps) {
     const state = taken.at(-1)?.to ?? system.starts[start];
     if (ordinal >= system.moves.length) break;
@@ -63,7 +63,7 @@ export function pathOfGuide<State>(system: System<State>, guide: string): Path<S
   return { start, steps: taken, failure: null };
 }
 
-export interface Guided {
+export interface FollowedGuide {
   /** The hashes of the states that the guided search expands. */
   readonly hashes: ReadonlySet<number>;
   /** The lasso or stall that the path shows, if the kind asks for the progress test. */
@@ -71,7 +71,7 @@ export interface Guided {
 }
 
 /** Follows the guide of a search. Makes the model keep the same messages as the walk. */
-export function followGuide(model: Model, kind: GuidedKind, options: SearchOptions): Guided {
+export function followGuide(model: Model, kind: GuidedKind, options: SearchOptions): FollowedGuide {
   if (kind.testsProgress !== true || model.driverHooks !== null)
     return { hashes: guidedStates(model, kind, options.memoryBytesMax), violation: null };
   keepMessages(model, true);

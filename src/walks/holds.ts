@@ -3,10 +3,10 @@
  * behaviour. Most bugs of consensus protocols need normal progress among some nodes, while others hear nothing.
  */
 import { drawnFor, type Random } from "./random.ts";
-import type { Offer } from "./system.ts";
+import type { Choice } from "./system.ts";
 
 /** Returns whether an offer from one node to another must wait. */
-export type Hold = (offer: Offer) => boolean;
+export type Hold = (offer: Choice) => boolean;
 
 const LINK_STRIDE = 4096;
 

@@ -5,7 +5,7 @@
  * An event is a step that is not eager, such as a timeout, a request or a fault.
  */
 import type { Random } from "./random.ts";
-import type { Move } from "./system.ts";
+import type { ActionInstance } from "./system.ts";
 
 export interface Mix {
   /** The weight of an eager step, relative to an event. */
@@ -64,7 +64,7 @@ const EAGER = {
   prefers: "any node",
 } as const;
 
-export function drawKindMix(random: Random, mix: Mix, role: Move["role"]): KindMix {
+export function drawKindMix(random: Random, mix: Mix, role: ActionInstance["role"]): KindMix {
   if (role === "delivery") return { ...EAGER, weight: random.chance(0.15) ? 0.05 : 1 };
   const weight = random.pick([2, 2, 8]) ** (2 * random.fraction() - 1);
   const isolates = random.chance(0.5);

@@ -12,8 +12,8 @@ import { EMPTY_LINK } from "../engine/parts/part-values.ts";
 import { equalWords } from "../engine/parts/words.ts";
 import type { Model } from "../spec/model/model.ts";
 import { membersOf, nameOfId } from "../spec/values/ids.ts";
-import { type Effect, Evaluations } from "./evaluations.ts";
-import { type Move, NO_NODE, type Offer, type Step } from "./system.ts";
+import { Evaluations, type OutcomeEffect } from "./evaluations.ts";
+import { type ActionInstance, type Choice, NO_NODE, type WalkStep } from "./system.ts";
 
 export type Ids = Int32Array;
 
@@ -23,23 +23,23 @@ const RESULTS_MAX = 2 ** 19;
 /** The moves that receive from one link, and their offers for the part that the link had last. */
 interface LinkOffers {
   readonly slot: number;
-  readonly moves: readonly Move[];
+  readonly moves: readonly ActionInstance[];
   part: number;
-  offers: readonly Offer[];
+  offers: readonly Choice[];
 }
 
 export class ModelSteps {
   readonly nodes: readonly string[];
-  readonly moves: readonly Move[];
+  readonly moves: readonly ActionInstance[];
   readonly evaluations: Evaluations;
   readonly #engine: Engine;
   readonly #scratch: Ids;
-  readonly #localOffers: readonly Offer[];
+  readonly #localOffers: readonly Choice[];
   readonly #links: readonly LinkOffers[];
   /** By slot: the node that owns it alone, or NO_NODE. */
   readonly #ownerAt: readonly number[];
   /** The results of `handlersOf`. */
-  readonly #handlers = new Map<number, readonly Move[]>();
+  readonly #handlers = new Map<number, readonly ActionInstance[]>();
   /** By operation: its results by part. */
   #results: Map<number, number>[] = [];
   #resultCount = 0;
@@ -51,7 +51,7 @@ export class ModelSteps {
     this.#scratch = new Int32Array(model.slotCount);
     this.nodes = nodeNames(model);
     this.moves = transitions.instances.map((instance) => moveOf(instance, this.nodes));
-    const slotOf = ({ ordinal }: Move): number => transitions.instances[ordinal].slot;
+    const slotOf = ({ ordinal }: ActionInstance): number => transitions.instances[ordinal].slot;
     const local = this.moves.filter((move) => slotOf(move) < 0);
     const receiving = this.moves.filter((move) => slotOf(move) >= 0);
     this.#localOffers = local.map((move) => ({ move, message: -1, content: 0 }));
@@ -68,18 +68,18 @@ export class ModelSteps {
     );
   }
 
-  offersOf(state: Ids, move: Move): readonly Offer[] {
+  offersOf(state: Ids, move: ActionInstance): readonly Choice[] {
     const { transitions } = this.#engine;
     const instance = transitions.instances[move.ordinal];
     if (instance.slot < 0) return [{ move, message: -1, content: 0 }];
-    const offers: Offer[] = [];
+    const offers: Choice[] = [];
     for (const message of transitions.messagesFor(instance, state))
       offers.push({ move, message, content: this.contentOf(instance.slot, message) });
     return offers.length < 2 ? offers : offers.sort((a, b) => a.content - b.content);
   }
 
   /** Returns the moves that may take a message. They include the faults of its network. */
-  handlersOf(link: number, message: number): readonly Move[] {
+  handlersOf(link: number, message: number): readonly ActionInstance[] {
     const key = link + message * this.#scratch.length;
     let handlers = this.#handlers.get(key);
     if (handlers === undefined) {
@@ -92,7 +92,7 @@ export class ModelSteps {
   }
 
   /** Whether a move receives from a FIFO link. */
-  isFifo({ ordinal }: Move): boolean {
+  isFifo({ ordinal }: ActionInstance): boolean {
     return this.#engine.transitions.instances[ordinal].action.receive?.network.role === "channel";
   }
 
@@ -102,13 +102,13 @@ export class ModelSteps {
     return memory.arena[parts.rowOf(parts.kinds[parts.kindAt[link]].members, message) + PART_ROW.hashHigh];
   }
 
-  offers(state: Ids): Offer[] {
+  offers(state: Ids): Choice[] {
     const offers = this.#localOffers.slice();
     for (const link of this.#links) {
       const part = state[link.slot];
       if (part === EMPTY_LINK) continue;
       if (part !== link.part) {
-        const found: Offer[] = [];
+        const found: Choice[] = [];
         for (const move of link.moves) for (const offer of this.offersOf(state, move)) found.push(offer);
         link.offers = found;
         link.part = part;
@@ -118,9 +118,9 @@ export class ModelSteps {
     return offers;
   }
 
-  steps(state: Ids, offer: Offer): readonly Step<Ids>[] {
+  steps(state: Ids, offer: Choice): readonly WalkStep<Ids>[] {
     const { outcomes, threw } = this.evaluations.of(state, offer.move, offer.message);
-    const steps: Step<Ids>[] = [];
+    const steps: WalkStep<Ids>[] = [];
     let stutters = false;
     for (const outcome of outcomes) {
       if (!this.apply(state, outcome, this.#scratch)) continue;
@@ -160,7 +160,7 @@ export class ModelSteps {
   }
 
   /** Writes the state after an outcome to `to`. Returns false if one of its writes is not possible. */
-  apply(state: Ids, { writes, spendsBudget }: Effect, to: Ids): boolean {
+  apply(state: Ids, { writes, spendsBudget }: OutcomeEffect, to: Ids): boolean {
     const { ignored, transitions } = this.#engine;
     // Late in a walk most budgets are empty, so test them before the state is copied.
     for (let n = 0; spendsBudget && n < writes.length; n += 2)
@@ -190,7 +190,7 @@ export class ModelSteps {
   }
 
   /** Returns the node that takes a step. If no argument names one, it is the first node whose variable is written. */
-  #actor({ role, from, to }: Move, writes: readonly number[]): number {
+  #actor({ role, from, to }: ActionInstance, writes: readonly number[]): number {
     let node = role === "delivery" ? to : from;
     for (let n = 0; n < writes.length && node === NO_NODE; n += 2) node = this.#ownerAt[writes[n]];
     return node;
@@ -202,7 +202,7 @@ export function nodeNames({ frontEnd, idSets }: Model): string[] {
   return [...new Set([...declared, ...(frontEnd?.idSets.flatMap(({ members }) => members) ?? [])])];
 }
 
-export function moveOf({ action, bound, ordinal }: Instance, nodes: readonly string[]): Move {
+export function moveOf({ action, bound, ordinal }: Instance, nodes: readonly string[]): ActionInstance {
   const given = Object.values(bound).map(toItfName);
   const ids = given.map((name) => nodes.indexOf(name)).filter((node) => node !== NO_NODE);
   return {

@@ -20,8 +20,8 @@ import type { Random } from "./random.ts";
 import { FILL_WHILE_SHRINKING, routeOf, shrinkToRoutes } from "./routes.ts";
 import { drawSchedule } from "./schedule.ts";
 import { Shrinker } from "./shrink.ts";
-import { depthOfWalks, type Shrinking, type Subject, type WalkerSetup } from "./subject.ts";
-import type { Path } from "./system.ts";
+import { depthOfWalks, type Shrinking, type WalkedModel, type WalkerSetup } from "./subject.ts";
+import type { WalkTrace } from "./system.ts";
 import { TurnSchedule } from "./turns/turn-schedule.ts";
 import { hasRivals, mayHaveTurns } from "./turns/turn-walks.ts";
 import { VariedModels } from "./varied-models.ts";
@@ -42,7 +42,7 @@ const ENGINE_BYTES = { min: 2 ** 26, max: 2 ** 30 } as const;
 /** An engine is emptied when its parts fill this share of their table. The rest is room for the shrinker. */
 export const FILL_BETWEEN_WALKS = 0.1;
 
-export class ModelSubject implements Subject<Ids> {
+export class ModelSubject implements WalkedModel<Ids> {
   readonly varied: WalkScope["varied"];
   readonly fixed: WalkScope["fixed"];
   readonly givenSizes: WalkScope["givenSizes"];
@@ -143,7 +143,7 @@ export class ModelSubject implements Subject<Ids> {
     return this.#hasTurns(walk) ? new TurnSchedule(random) : drawSchedule(random);
   }
 
-  testProgress(path: Path<Ids>, walk: number): SampledTest | null {
+  testProgress(path: WalkTrace<Ids>, walk: number): SampledTest | null {
     this.#finding = null;
     // Progress may need a fault that this model lacks, such as a retry after a loss.
     if (this.#modelsFor(walk) === this.#withFewerFaults) return null;
@@ -192,7 +192,7 @@ export class ModelSubject implements Subject<Ids> {
     );
   }
 
-  shrink(path: Path<Ids>, shrinking: Shrinking): void {
+  shrink(path: WalkTrace<Ids>, shrinking: Shrinking): void {
     if (this.#finding !== null) return this.#shrinkProgress(path.start, this.#finding, shrinking);
     const { sized: walked, keepsIgnored } = this.#last;
     const sized = this.#lastWalked;

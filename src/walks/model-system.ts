@@ -17,7 +17,7 @@ import { isInside } from "../search/trace/counterexample.ts";
 import type { Model } from "../spec/model/model.ts";
 import type { PropertySelection } from "../spec/selection.ts";
 import { type Ids, ModelSteps } from "./model-steps.ts";
-import type { Checked, Path, Step, WalkedSystem } from "./system.ts";
+import type { Checked, WalkedSystem, WalkStep, WalkTrace } from "./system.ts";
 
 export interface ModelSystemOptions {
   readonly properties: PropertySelection;
@@ -44,7 +44,7 @@ export class ModelSystem extends ModelSteps implements WalkedSystem<Ids> {
   readonly fillAtStart: number;
   /** Unlike `networksReadByChecks`, this does not depend on what the system was used for. */
   readonly networksReadAtStart: readonly number[];
-  checkPath: ((path: Path<Ids>) => string | null) | null = null;
+  checkPath: ((path: WalkTrace<Ids>) => string | null) | null = null;
   /** Gets the state after each step that is checked. */
   onStep: ((to: Ids) => void) | null = null;
   /** The number of steps that were checked so far. */
@@ -93,7 +93,7 @@ export class ModelSystem extends ModelSteps implements WalkedSystem<Ids> {
     );
   }
 
-  check(from: Ids, { to, offer, threw }: Step<Ids>): Checked {
+  check(from: Ids, { to, offer, threw }: WalkStep<Ids>): Checked {
     return this.checkStep(from, to, offer.move.kind, threw);
   }
 

@@ -4,10 +4,10 @@
  * all later terms change.
  */
 import type { Random } from "./random.ts";
-import { endedPath, type Move, type Path, type Step, type System } from "./system.ts";
+import { type ActionInstance, endedPath, type System, type WalkStep, type WalkTrace } from "./system.ts";
 
 export interface PlannedStep {
-  readonly move: Move;
+  readonly move: ActionInstance;
   readonly content: number;
   readonly outcome: number;
   readonly node: number;
@@ -15,16 +15,16 @@ export interface PlannedStep {
 
 export type PlannedSteps = readonly PlannedStep[];
 
-export function planOf(steps: readonly Step<unknown>[]): PlannedSteps {
+export function planOf(steps: readonly WalkStep<unknown>[]): PlannedSteps {
   return steps.map(({ offer: { move, content }, outcome, node }) => ({ move, content, outcome, node }));
 }
 
-export class Follower<State> {
+export class PlanFollower<State> {
   /** The number of planned steps that were tried. It measures work in a way that is the same in every run. */
   work = 0;
   readonly #system: System<State>;
   readonly #random: Random;
-  readonly #moves: ReadonlyMap<string, Move>;
+  readonly #moves: ReadonlyMap<string, ActionInstance>;
 
   constructor(system: System<State>, random: Random) {
     this.#system = system;
@@ -33,7 +33,7 @@ export class Follower<State> {
   }
 
   /** Keeps the first `keptCount` steps of a path, and then follows `plan` until it ends or something fails. */
-  follow({ start, steps: old }: Path<State>, keptCount: number, plan: PlannedSteps): Path<State> {
+  follow({ start, steps: old }: WalkTrace<State>, keptCount: number, plan: PlannedSteps): WalkTrace<State> {
     const system = this.#system;
     const steps = old.slice(0, keptCount);
     let state = steps.at(-1)?.to ?? system.starts[start];
@@ -58,7 +58,7 @@ export class Follower<State> {
     });
   }
 
-  #closestStep(state: State, { move, content, outcome, node }: PlannedStep): Step<State> | null {
+  #closestStep(state: State, { move, content, outcome, node }: PlannedStep): WalkStep<State> | null {
     const offers = this.#system.offersOf(state, move);
     if (offers.length === 0) return null;
     const offer = offers.find((one) => one.content === content) ?? this.#random.pick(offers);

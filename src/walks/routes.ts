@@ -1,10 +1,10 @@
 /** Turns the failing path of a walk, or of the search with few delays, into the route that a guided search confirms. */
 
 import type { SizedModel } from "../search/bounds/declare.ts";
-import type { Route } from "./batch.ts";
+import type { GuidedSearchInput } from "./batch.ts";
 import { guideOf } from "./guide.ts";
 import {
-  type Lowering,
+  type LoweringContext,
   type Reproduced,
   reproducedIn,
   withSmallestParameters,
@@ -35,7 +35,7 @@ export function shrinkToRoutes(found: Reproduced, setting: RouteSetting, shrinki
   let { keepsIgnored } = setting;
   const mustStop = (): boolean =>
     shrinking.mustStop() || found.system.engine.parts.fill > FILL_WHILE_SHRINKING;
-  const lowering = (keeps: boolean): Lowering => ({
+  const lowering = (keeps: boolean): LoweringContext => ({
     systemOf: (other) => setting.newSystem(other, keeps),
     random,
     depthMax: depthOfWalks(setup.options),
@@ -55,7 +55,7 @@ export function routeOf(
   { sized, system, path }: Reproduced,
   given: SizedModel,
   keepsIgnored: boolean,
-): Route {
+): GuidedSearchInput {
   const changed = Object.entries(sized.parameters).filter(
     ([name, value]) => given.parameters[name] !== value,
   );

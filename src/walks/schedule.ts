@@ -8,7 +8,7 @@
 import { drawHold, drawIsolation, type Hold } from "./holds.ts";
 import { drawKindMix, drawMix, type KindMix, type Mix } from "./mix.ts";
 import { drawnFor, type Random, Urn } from "./random.ts";
-import { type Move, NO_NODE, type Offer, type Step, type System } from "./system.ts";
+import { type ActionInstance, type Choice, NO_NODE, type System, type WalkStep } from "./system.ts";
 import type { Schedule } from "./walk.ts";
 
 /** A held offer has this weight, so it is taken only if nothing else is enabled. */
@@ -26,7 +26,7 @@ export function drawSchedule(random: Random): Schedule {
 
 /** Offers that share one weight in the draw, and their own weights within that share. */
 interface Lot {
-  readonly offers: Offer[];
+  readonly offers: Choice[];
   readonly weights: number[];
 }
 
@@ -45,7 +45,7 @@ export class MixedSchedule implements Schedule {
     this.#salt = random.salt();
   }
 
-  next<State>(system: System<State>, state: State): Step<State> | null {
+  next<State>(system: System<State>, state: State): WalkStep<State> | null {
     const { lots, weights } = this.#lotsOf(system.offers(state));
     const urn = new Urn(this.#random, weights);
     for (let at = urn.draw(); at >= 0; at = urn.draw()) {
@@ -63,7 +63,7 @@ export class MixedSchedule implements Schedule {
    * An eager offer is a lot of its own. The other offers form one lot for each kind, so that an action which only the
    * leader can take is as likely as one which every node can take.
    */
-  #lotsOf(offers: readonly Offer[]): { lots: Lot[]; weights: number[] } {
+  #lotsOf(offers: readonly Choice[]): { lots: Lot[]; weights: number[] } {
     const lots: Lot[] = [];
     const weights: number[] = [];
     const byKind: Lot[] = [];
@@ -82,7 +82,7 @@ export class MixedSchedule implements Schedule {
   }
 
   /** Evaluates only the offers that it draws, because evaluations take most of a walk's time. */
-  #drawStep<State>(system: System<State>, state: State, { offers, weights }: Lot): Step<State> | null {
+  #drawStep<State>(system: System<State>, state: State, { offers, weights }: Lot): WalkStep<State> | null {
     const urn = new Urn(this.#random, weights);
     for (let at = urn.draw(); at >= 0; at = urn.draw()) {
       const steps = system.steps(state, offers[at]);
@@ -91,23 +91,23 @@ export class MixedSchedule implements Schedule {
     return null;
   }
 
-  #isHeld(offer: Offer): boolean {
+  #isHeld(offer: Choice): boolean {
     const { move, content } = offer;
     if (content !== 0 && drawnFor(this.#salt, content) < this.#mix.late) return true;
     return move.from !== move.to && this.#hold(offer);
   }
 
-  #weightOf({ weight, isEager, firstEvent }: KindMix, offer: Offer): number {
+  #weightOf({ weight, isEager, firstEvent }: KindMix, offer: Choice): number {
     if (isEager) return weight * (this.#isHeld(offer) ? HELD : this.#mix.eagerness);
     return this.#eventCount < firstEvent ? weight * RARE : weight;
   }
 
-  #isPreferred({ prefers }: KindMix, { from, to }: Move): boolean {
+  #isPreferred({ prefers }: KindMix, { from, to }: ActionInstance): boolean {
     if (prefers === "last actor") return from === this.#lastActor || to === this.#lastActor;
     return prefers === "any node" || from < 2;
   }
 
-  #noteStep({ node, spendsBudget }: Step<unknown>, kind: KindMix): void {
+  #noteStep({ node, spendsBudget }: WalkStep<unknown>, kind: KindMix): void {
     const random = this.#random;
     const { fatigue, calmEvents, isolation, change, changeAtEvent } = this.#mix;
     const isEvent = !kind.isEager;
@@ -120,14 +120,14 @@ export class MixedSchedule implements Schedule {
     else if (random.chance(isEvent ? changeAtEvent : change)) this.#hold = drawHold(random);
   }
 
-  #kindOf({ kind, role }: Move): KindMix {
+  #kindOf({ kind, role }: ActionInstance): KindMix {
     this.#kinds[kind] ??= drawKindMix(this.#random, this.#mix, role);
     return this.#kinds[kind];
   }
 }
 
 /** Only an evaluated step shows whether its kind spends a budget. Returns whether that has changed the kind's weight. */
-function reclassify(kind: KindMix, { spendsBudget, offer }: Step<unknown>): boolean {
+function reclassify(kind: KindMix, { spendsBudget, offer }: WalkStep<unknown>): boolean {
   if (spendsBudget && kind.isEager && offer.move.role === "local") {
     kind.isEager = false;
     return true;
@@ -146,7 +146,7 @@ export class UniformSchedule implements Schedule {
     this.#random = random;
   }
 
-  next<State>(system: System<State>, state: State): Step<State> | null {
+  next<State>(system: System<State>, state: State): WalkStep<State> | null {
     const offers = system.offers(state);
     while (offers.length > 0) {
       const [offer] = offers.splice(this.#random.below(offers.length), 1);

@@ -5,13 +5,13 @@
  * takes a detour. So the shrinker also changes the path at random, and deletes steps from each path that still fails.
  * Its limits count steps and not time, so every run gives the same result.
  */
-import { Follower, type PlannedSteps, planOf } from "./plan.ts";
+import { PlanFollower, type PlannedSteps, planOf } from "./plan.ts";
 import type { Random } from "./random.ts";
 import { MixedSchedule } from "./schedule.ts";
-import type { Path, Step, System } from "./system.ts";
+import type { System, WalkStep, WalkTrace } from "./system.ts";
 import { walk } from "./walk.ts";
 
-/** The shrinker ends after this much work without progress, for each step of its best path; see `Follower.work`. */
+/** The shrinker ends after this much work without progress, for each step of its best path; see `PlanFollower.work`. */
 const PATIENCE_PER_STEP = 1500;
 const WORK_MAX = 400_000;
 
@@ -24,17 +24,17 @@ const COMPLETION_STEPS = 12;
 export class Shrinker<State> {
   readonly #system: System<State>;
   readonly #random: Random;
-  readonly #follower: Follower<State>;
+  readonly #follower: PlanFollower<State>;
   readonly #mustStop: () => boolean;
 
   constructor(system: System<State>, random: Random, mustStop: () => boolean, workMax = WORK_MAX) {
     this.#system = system;
     this.#random = random;
-    this.#follower = new Follower(system, random);
+    this.#follower = new PlanFollower(system, random);
     this.#mustStop = () => this.#follower.work > workMax || mustStop();
   }
 
-  shrunk(path: Path<State>): Path<State> {
+  shrunk(path: WalkTrace<State>): WalkTrace<State> {
     const follower = this.#follower;
     let best = this.#withoutBlocks(this.#withoutGroups(path), path.steps.length >> 2);
     let base = best;
@@ -52,14 +52,17 @@ export class Shrinker<State> {
   }
 
   /** Returns a path that differs from this one at random. It need not fail. */
-  changed(path: Path<State>): Path<State> {
+  changed(path: WalkTrace<State>): WalkTrace<State> {
     return this.#completed(this.#sizedModelOf(path));
   }
 
   /** Tries to delete all steps of each kind, and all steps of each node. */
-  #withoutGroups(path: Path<State>): Path<State> {
+  #withoutGroups(path: WalkTrace<State>): WalkTrace<State> {
     let best = path;
-    for (const groupOf of [(step: Step<State>) => step.offer.move.kind, (step: Step<State>) => step.node])
+    for (const groupOf of [
+      (step: WalkStep<State>) => step.offer.move.kind,
+      (step: WalkStep<State>) => step.node,
+    ])
       for (const group of new Set(best.steps.map(groupOf))) {
         if (this.#mustStop()) return best;
         const tried = this.#follower.follow(
@@ -73,7 +76,7 @@ export class Shrinker<State> {
   }
 
   /** Tries to delete blocks of steps, from `sizeMax` steps down to one. */
-  #withoutBlocks(path: Path<State>, sizeMax: number): Path<State> {
+  #withoutBlocks(path: WalkTrace<State>, sizeMax: number): WalkTrace<State> {
     let best = path;
     for (let size = Math.max(1, sizeMax); size >= 1; size >>= 1)
       // Start at the end, since fewer steps depend on a late step.
@@ -89,7 +92,7 @@ export class Shrinker<State> {
   }
 
   /** Keeps a prefix of the path, and changes the rest in one to three ways. */
-  #sizedModelOf(path: Path<State>): Path<State> {
+  #sizedModelOf(path: WalkTrace<State>): WalkTrace<State> {
     const random = this.#random;
     const keptCount = random.chance(0.3) ? 0 : random.below(path.steps.length);
     let plan = planOf(path.steps.slice(keptCount + 1));
@@ -131,17 +134,17 @@ export class Shrinker<State> {
     return this.#follower.renamed(plan, names);
   }
 
-  #completed(path: Path<State>): Path<State> {
+  #completed(path: WalkTrace<State>): WalkTrace<State> {
     return path.failure === null ? this.#walked(path, COMPLETION_STEPS) : path;
   }
 
-  #walked(prefix: Path<State>, stepCount: number): Path<State> {
+  #walked(prefix: WalkTrace<State>, stepCount: number): WalkTrace<State> {
     this.#follower.work += stepCount;
     return walk(this.#system, new MixedSchedule(this.#random), prefix, prefix.steps.length + stepCount);
   }
 }
 
-function compareSizes({ steps: a }: Path<unknown>, { steps: b }: Path<unknown>): number {
+function compareSizes({ steps: a }: WalkTrace<unknown>, { steps: b }: WalkTrace<unknown>): number {
   const faultCount = (steps: typeof a): number => steps.filter(({ isFault }) => isFault).length;
   const nodeCount = (steps: typeof a): number => new Set(steps.map(({ node }) => node)).size;
   return a.length - b.length || faultCount(a) - faultCount(b) || nodeCount(a) - nodeCount(b);

@@ -4,11 +4,11 @@ import type { SharedMemory } from "../engine/store/memory.ts";
 import type { SizedModel } from "../search/bounds/declare.ts";
 import type { SearchOptions } from "../search/options.ts";
 import type { Spec } from "../spec/define-spec.ts";
-import type { Route, WalkReport, WalkScope } from "./batch.ts";
+import type { GuidedSearchInput, WalkReport, WalkScope } from "./batch.ts";
 import type { CausedFailure } from "./causes/traced.ts";
 import type { SampledTest } from "./progress/sampling.ts";
 import type { Random } from "./random.ts";
-import type { Path, WalkedSystem } from "./system.ts";
+import type { WalkedSystem, WalkTrace } from "./system.ts";
 import type { Schedule } from "./walk.ts";
 
 export interface WalkerSetup {
@@ -27,7 +27,7 @@ export interface Shrinking {
   readonly random: Random;
   readonly mustStop: () => boolean;
   /** Receives each route to the failure. The last one is the best. */
-  readonly onRoute: (route: Route) => void;
+  readonly onRoute: (route: GuidedSearchInput) => void;
 }
 
 export interface Examining extends Omit<Shrinking, "onRoute"> {
@@ -42,7 +42,7 @@ export interface ExaminedWalk {
   readonly isSkipped: boolean;
 }
 
-export interface Subject<State> {
+export interface WalkedModel<State> {
   readonly varied: WalkScope["varied"];
   readonly fixed?: WalkScope["fixed"];
   readonly givenSizes?: WalkScope["givenSizes"];
@@ -54,14 +54,14 @@ export interface Subject<State> {
   nextSystem(random: Random, walk: number): WalkedSystem<State>;
   nextSchedule(random: Random, walk: number): Schedule;
   /** Tests the temporal properties on the last walk, which has not failed. Returns null if this walk gets no test. */
-  testProgress?(path: Path<State>, walk: number): SampledTest | null;
+  testProgress?(path: WalkTrace<State>, walk: number): SampledTest | null;
   /** Replaces the failure of the last walk by one with a new cause, if any. Returns null if causes are not named. */
-  examine?(path: Path<State>, examining: Examining): ExaminedWalk | null;
+  examine?(path: WalkTrace<State>, examining: Examining): ExaminedWalk | null;
   /**
    * Shrinks the path of the last walk, or the finding of its progress test.
    * Reports a route even if shrinking throws. No walk may follow, unless `learn` comes first.
    */
-  shrink(path: Path<State>, shrinking: Shrinking): void;
+  shrink(path: WalkTrace<State>, shrinking: Shrinking): void;
   /** Lets the later walks of a continuing batch pass a failure that a worker has traced. */
   learn?(caused: CausedFailure): void;
 }

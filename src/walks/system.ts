@@ -3,13 +3,13 @@
  * these types, so they know nothing about a protocol, the engine or the form of a state.
  */
 
-import type { Effect } from "./evaluations.ts";
+import type { OutcomeEffect } from "./evaluations.ts";
 
 /** Stands for the node of a move that has no id among its arguments. */
 export const NO_NODE = -1;
 
 /** An action with fixed arguments or, for a delivery, with a fixed link. */
-export interface Move {
+export interface ActionInstance {
   /** The index in `System.moves`. */
   readonly ordinal: number;
   /** All moves of one action share a kind. Kinds are numbered from 0. */
@@ -23,16 +23,16 @@ export interface Move {
 }
 
 /** A move that may be enabled in a state. */
-export interface Offer {
-  readonly move: Move;
+export interface Choice {
+  readonly move: ActionInstance;
   /** The system's handle for the message; -1 if the move receives none. */
   readonly message: number;
   /** A hash of the message's content; 0 if the move receives none. */
   readonly content: number;
 }
 
-export interface Step<State> {
-  readonly offer: Offer;
+export interface WalkStep<State> {
+  readonly offer: Choice;
   /** The index among the steps of the offer. */
   readonly outcome: number;
   readonly to: State;
@@ -43,7 +43,7 @@ export interface Step<State> {
   /** Whether the action threw. `to` is then the state before the step. */
   readonly threw: boolean;
   /** Only the steps of a model have this, unless they fail without changing the state. */
-  readonly effect?: Effect;
+  readonly effect?: OutcomeEffect;
 }
 
 /** The result of checking a step: a failure's name, a state that a constraint excludes, or a state to continue from. */
@@ -58,23 +58,23 @@ export interface Trait {
 export interface System<State> {
   /** The names of the ids. */
   readonly nodes: readonly string[];
-  readonly moves: readonly Move[];
+  readonly moves: readonly ActionInstance[];
   readonly starts: readonly State[];
   /** Returns the offers of one move, in an order that depends only on the content of the state. */
-  offersOf(state: State, move: Move): readonly Offer[];
+  offersOf(state: State, move: ActionInstance): readonly Choice[];
   /** Returns the offers of all moves, as a new array. */
-  offers(state: State): Offer[];
+  offers(state: State): Choice[];
   /** Returns the steps of an offer that change the state or violate a step property; none if it is disabled. */
-  steps(state: State, offer: Offer): readonly Step<State>[];
+  steps(state: State, offer: Choice): readonly WalkStep<State>[];
   /** Estimates, without a step, the limit of the budget that an offer spends: Infinity for none, null if disabled. */
-  budgetOf?(state: State, offer: Offer): number | null;
+  budgetOf?(state: State, offer: Choice): number | null;
   /** Returns the facts that may make a step rare. */
-  traitsOf?(from: State, step: Step<State>): readonly Trait[];
-  check(from: State, step: Step<State>): Checked;
+  traitsOf?(from: State, step: WalkStep<State>): readonly Trait[];
+  check(from: State, step: WalkStep<State>): Checked;
   /** Checks a state in which a walk ends, or takes a fault. Returns the name of a failure, such as a deadlock, or null. */
   checkEnd(state: State): string | null;
   /** Checks a whole path whose steps have all passed. Set while a finding of the progress test is shrunk. */
-  readonly checkPath?: ((path: Path<State>) => string | null) | null;
+  readonly checkPath?: ((path: WalkTrace<State>) => string | null) | null;
 }
 
 /** A system with the facts that the report of a simulation needs. */
@@ -89,19 +89,19 @@ export interface WalkedSystem<State> extends System<State> {
   hashOfState?(state: State): number;
 }
 
-export interface Path<State> {
+export interface WalkTrace<State> {
   /** An index into `System.starts`. */
   readonly start: number;
-  readonly steps: readonly Step<State>[];
+  readonly steps: readonly WalkStep<State>[];
   /** The name of the failure at the end of the path, or null. */
   readonly failure: string | null;
 }
 
-export function lastState<State>(system: System<State>, { start, steps }: Path<State>): State {
+export function lastState<State>(system: System<State>, { start, steps }: WalkTrace<State>): State {
   return steps.at(-1)?.to ?? system.starts[start];
 }
 
 /** Returns a path whose steps have all passed, with the failure of `checkPath` or else `failure`. */
-export function endedPath<State>(system: System<State>, path: Path<State>): Path<State> {
+export function endedPath<State>(system: System<State>, path: WalkTrace<State>): WalkTrace<State> {
   return { ...path, failure: system.checkPath?.({ ...path, failure: null }) ?? path.failure };
 }

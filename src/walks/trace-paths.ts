@@ -4,14 +4,16 @@ import { firstByKey } from "../base/maps.ts";
 import type { AttemptedStep, Violation } from "../engine/step/trace.ts";
 import type { Ids } from "./model-steps.ts";
 import type { ModelSystem } from "./model-system.ts";
-import type { Move, Path } from "./system.ts";
+import type { ActionInstance, WalkTrace } from "./system.ts";
 
 /** Several messages or outcomes may match a step. At most this many paths continue. */
 const PATHS_MAX = 2000;
 
 /** Returns the paths that match the trace. They end early if one of them fails. */
-export function pathsAlong(system: ModelSystem, { trace, failedStep }: Violation): Path<Ids>[] {
-  let paths = system.startFailures.map((name, start): Path<Ids> => ({ start, steps: [], failure: name }));
+export function pathsAlong(system: ModelSystem, { trace, failedStep }: Violation): WalkTrace<Ids>[] {
+  let paths = system.startFailures.map(
+    (name, start): WalkTrace<Ids> => ({ start, steps: [], failure: name }),
+  );
   for (const step of [...trace.slice(1), ...(failedStep ? [failedStep] : [])]) {
     if (paths.some((path) => path.failure !== null)) break;
     const moves = system.moves.filter((move) => matches(move, step, system.nodes));
@@ -23,7 +25,7 @@ export function pathsAlong(system: ModelSystem, { trace, failedStep }: Violation
 }
 
 /** Returns null if the steps lead to no failure. */
-export function failingPathAlong(system: ModelSystem, violation: Violation): Path<Ids> | null {
+export function failingPathAlong(system: ModelSystem, violation: Violation): WalkTrace<Ids> | null {
   for (const path of pathsAlong(system, violation)) {
     const failure = path.failure ?? system.checkEnd(endOf(system, path));
     if (failure !== null) return { ...path, failure };
@@ -31,7 +33,11 @@ export function failingPathAlong(system: ModelSystem, violation: Violation): Pat
   return null;
 }
 
-function matches({ words: [name, ...given] }: Move, step: AttemptedStep, nodes: readonly string[]): boolean {
+function matches(
+  { words: [name, ...given] }: ActionInstance,
+  step: AttemptedStep,
+  nodes: readonly string[],
+): boolean {
   if (name !== step.actionName) return false;
   const words = String(step.action).split(/\W+/);
   const places = given.filter((word) => nodes.includes(word)).map((id) => words.indexOf(id));
@@ -39,11 +45,15 @@ function matches({ words: [name, ...given] }: Move, step: AttemptedStep, nodes: 
   return [...new Set(places)].every((place, at, all) => place > (all[at - 1] ?? -1));
 }
 
-function endOf({ starts }: ModelSystem, { start, steps }: Path<Ids>): Ids {
+function endOf({ starts }: ModelSystem, { start, steps }: WalkTrace<Ids>): Ids {
   return steps.at(-1)?.to ?? starts[start];
 }
 
-function continuations(system: ModelSystem, path: Path<Ids>, moves: readonly Move[]): Path<Ids>[] {
+function continuations(
+  system: ModelSystem,
+  path: WalkTrace<Ids>,
+  moves: readonly ActionInstance[],
+): WalkTrace<Ids>[] {
   const state = endOf(system, path);
   system.makeRoom();
   return moves

@@ -1,9 +1,9 @@
 /** The loop of a random walk: the schedule chooses a step, and the system checks it. */
-import { endedPath, lastState, type Path, type Step, type System } from "./system.ts";
+import { endedPath, lastState, type System, type WalkStep, type WalkTrace } from "./system.ts";
 
 export interface Schedule {
   /** Chooses the next step; null ends the walk. */
-  next<State>(system: System<State>, state: State): Step<State> | null;
+  next<State>(system: System<State>, state: State): WalkStep<State> | null;
 }
 
 /** A walk ends after this many consecutive choices that a constraint excludes. */
@@ -13,9 +13,9 @@ const OUTSIDE_MAX = 20;
 export function walk<State>(
   system: System<State>,
   schedule: Schedule,
-  prefix: Path<State>,
+  prefix: WalkTrace<State>,
   depthMax: number,
-): Path<State> {
+): WalkTrace<State> {
   const { start } = prefix;
   const steps = [...prefix.steps];
   let state = lastState(system, prefix);

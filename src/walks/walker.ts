@@ -12,7 +12,7 @@
  */
 import { STOP } from "../engine/stop.ts";
 import { CONTROL, STATS, statsOf } from "../engine/store/memory.ts";
-import type { Route, WalkBatch, WalkScope } from "./batch.ts";
+import type { GuidedSearchInput, WalkBatch, WalkScope } from "./batch.ts";
 import { CauseChannel } from "./causes/cause-channel.ts";
 import { Coverage } from "./coverage.ts";
 import { warningsOf } from "./failure-names.ts";
@@ -22,8 +22,8 @@ import { ModelSubject } from "./model-subject.ts";
 import { PlainSubject } from "./plain/plain-subject.ts";
 import { testedProperties } from "./progress/sampling.ts";
 import { Random } from "./random.ts";
-import { depthOfWalks, type ExaminedWalk, type Subject, type WalkerSetup } from "./subject.ts";
-import type { Path, WalkedSystem } from "./system.ts";
+import { depthOfWalks, type ExaminedWalk, type WalkedModel, type WalkerSetup } from "./subject.ts";
+import type { WalkedSystem, WalkTrace } from "./system.ts";
 import { type Schedule, walk } from "./walk.ts";
 import { WalkNumbers } from "./walk-numbers.ts";
 
@@ -41,11 +41,11 @@ class Walker<State> {
   readonly #control: Int32Array;
   readonly #numbers: WalkNumbers;
   readonly #coverage: Coverage;
-  readonly #subject: Subject<State>;
+  readonly #subject: WalkedModel<State>;
   /** Null unless the batch continues after a failure. */
   readonly #channel: CauseChannel | null;
 
-  constructor(setup: WalkerSetup, batch: WalkBatch, subject: Subject<State>) {
+  constructor(setup: WalkerSetup, batch: WalkBatch, subject: WalkedModel<State>) {
     this.#setup = setup;
     this.#batch = batch;
     this.#control = setup.memory.control;
@@ -95,7 +95,7 @@ class Walker<State> {
     return this.#isStopped ? null : this.#numbers.claim();
   }
 
-  #walk(system: WalkedSystem<State>, random: Random, number: number): Path<State> {
+  #walk(system: WalkedSystem<State>, random: Random, number: number): WalkTrace<State> {
     // The constraints of a model may exclude all its initial states.
     if (system.starts.length === 0) return { start: 0, steps: [], failure: null };
     const start = random.below(system.starts.length);
@@ -108,7 +108,7 @@ class Walker<State> {
     return walk(system, untilStopped, empty, depthOfWalks(this.#setup.options));
   }
 
-  #examine(number: number, path: Path<State>, random: Random): ExaminedWalk | null {
+  #examine(number: number, path: WalkTrace<State>, random: Random): ExaminedWalk | null {
     const onShrinking = (failure: string): void => {
       this.#coverage.report.shrinking = failure;
       this.#coverage.post();
@@ -134,7 +134,7 @@ class Walker<State> {
     this.#coverage.post();
   }
 
-  #postCandidate(number: number, failure: string, route: Route | null): void {
+  #postCandidate(number: number, failure: string, route: GuidedSearchInput | null): void {
     this.#coverage.report.candidate = { walk: this.#batch.firstWalk + number, failure, route };
     this.#coverage.post();
   }
@@ -146,12 +146,12 @@ class Walker<State> {
     this.#coverage.post();
   }
 
-  #endAtFailure(number: number, path: Path<State>, random: Random): void {
+  #endAtFailure(number: number, path: WalkTrace<State>, random: Random): void {
     this.#countRemaining();
     if (this.#numbers.firstFailed === number) this.#shrink(number, path, random);
   }
 
-  #continueAfterFailure(number: number, path: Path<State>, random: Random): void {
+  #continueAfterFailure(number: number, path: WalkTrace<State>, random: Random): void {
     const caused = this.#shrink(number, path, random).caused!;
     this.#channel!.send(caused);
     this.#subject.learn!(caused);
@@ -160,8 +160,8 @@ class Walker<State> {
   }
 
   /** Reports each route to the failure, and returns the best. */
-  #shrink(number: number, path: Path<State>, random: Random): Route {
-    let best!: Route;
+  #shrink(number: number, path: WalkTrace<State>, random: Random): GuidedSearchInput {
+    let best!: GuidedSearchInput;
     const endAt = performance.now() + 1000 * (this.#batch.shrinkSecondsMax ?? Number.POSITIVE_INFINITY);
     this.#subject.shrink(path, {
       random,
@@ -183,7 +183,7 @@ function scopeOf(
     givenSizes,
     alternatives,
     undivided,
-  }: Pick<Subject<unknown>, "varied" | "fixed" | "givenSizes" | "alternatives" | "undivided">,
+  }: Pick<WalkedModel<unknown>, "varied" | "fixed" | "givenSizes" | "alternatives" | "undivided">,
 ): WalkScope {
   const safety = model
     .checkedProperties(options.properties)

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { BreadthFirst } from "../../src/base/breadth-first.ts";
+import { BreadthFirstQueue } from "../../src/base/breadth-first.ts";
 
 test("each state is visited once, at its distance from an initial state, and keeps its index", () => {
   const successors: Record<string, string> = { a: "bc", b: "acd", c: "d", d: "d" };
-  const states = new BreadthFirst<string>();
+  const states = new BreadthFirstQueue<string>();
   states.add("a", "a");
   const visited: unknown[] = [];
   for (const { state, index, depth } of states) {

@@ -6,12 +6,12 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import type { Answer } from "../../src/real-code/replay/cluster.ts";
+import type { DriveVerdict } from "../../src/real-code/replay/cluster.ts";
 import { PAGES } from "./pages.ts";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 
-const DRIVE: Readonly<Record<Answer, string>> = {
+const DRIVE: Readonly<Record<DriveVerdict, string>> = {
   reproduced: "REPRODUCED",
   "not reproduced": "NOT REPRODUCED",
   "cannot follow": "CANNOT FOLLOW",

@@ -1,6 +1,6 @@
 /** The reduced search in this thread, and the states that its sets contain. */
 
-import { NOTHING_FOUND, type Reason } from "../../src/engine/objections/objection.ts";
+import { NOTHING_FOUND, type ObjectionReason } from "../../src/engine/objections/objection.ts";
 import { ObjectionError, objectionIn } from "../../src/engine/objections/objection-error.ts";
 import type { Violation } from "../../src/engine/step/trace.ts";
 import type { SharedMemory } from "../../src/engine/store/memory.ts";
@@ -14,7 +14,7 @@ import { methodOn } from "../../src/search/methods/method-on-model.ts";
 import type { SearchOptions } from "../../src/search/options.ts";
 import { withPlan } from "../../src/search/options.ts";
 import { isRefuting, type Plan } from "../../src/search/plan/plan.ts";
-import { type Outcomes, wipeMemory } from "../../src/search/worker.ts";
+import { type SearchData, wipeMemory } from "../../src/search/worker.ts";
 import { takeSpecError } from "../../src/spec/errors.ts";
 import type { Model } from "../../src/spec/model/model.ts";
 import type { TestOptions } from "../support/engine.ts";
@@ -38,8 +38,8 @@ export interface ReducedOptions extends TestOptions {
   readonly onPlan?: (plan: Plan) => void;
 }
 
-const OF_SETS: readonly Reason[] = ["unfit-model", "unfit-steps", "large-closure"];
-const FOLLOWED: readonly Reason[] = [
+const OF_SETS: readonly ObjectionReason[] = ["unfit-model", "unfit-steps", "large-closure"];
+const FOLLOWED: readonly ObjectionReason[] = [
   ...FOR_MESSAGES,
   ...OF_ROUNDS,
   ...OF_SETS,
@@ -90,7 +90,7 @@ export function searched(...given: Parameters<typeof reduced>): Reduced {
 }
 
 function reducedOnce(model: Model, options: SearchOptions, memory: SharedMemory): Reduced {
-  const reported: Outcomes[] = [];
+  const reported: SearchData[] = [];
   const violations: Violation[] = [];
   const explanations: string[] = [];
   takeSpecError();

@@ -3,21 +3,21 @@ import { isDeepStrictEqual } from "node:util";
 import { expect } from "vitest";
 import { cached } from "../../src/base/maps.ts";
 import type { BoxSearch } from "../../src/reduce/sets/box-search.ts";
-import { Budgets } from "../../src/reduce/sets/dominance/budgets.ts";
+import { BudgetSubsumption } from "../../src/reduce/sets/dominance/budgets.ts";
 import type { Explored } from "../support/engine.ts";
 import { findingsOf } from "./findings.ts";
 import { forEachState, type Reduced, stateCountOf } from "./reduced.ts";
 
 /** Runs a search in which only equal amounts cover each other. */
 export function unsubsumed<Result>(search: () => Result): Result {
-  const { covers } = Budgets.prototype;
-  Budgets.prototype.covers = function (one, other) {
+  const { covers } = BudgetSubsumption.prototype;
+  BudgetSubsumption.prototype.covers = function (one, other) {
     return covers.call(this, one, other) && covers.call(this, other, one);
   };
   try {
     return search();
   } finally {
-    Budgets.prototype.covers = covers;
+    BudgetSubsumption.prototype.covers = covers;
   }
 }
 

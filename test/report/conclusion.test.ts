@@ -11,9 +11,9 @@ import { amended, type ConclusionKind, conclusionOf } from "../../src/report/con
 import { REPORT_KINDS, type ReportKindName, reportFiles, textOfRun } from "../../src/report/formats/kinds.ts";
 import type { Snapshot } from "../../src/report/formats/page-data.ts";
 import type { ReportInput } from "../../src/report/formats/report-input.ts";
-import { type Outcome, outcomeWords, type ReplayOutcome, TONES } from "../../src/report/outcome.ts";
+import { outcomeWords, type ReplayOutcome, type ResultKind, TONES } from "../../src/report/outcome.ts";
 import type { RunInfo } from "../../src/report/run-info.ts";
-import type { Replayed } from "../../src/report/text/replay-lines.ts";
+import type { ReplaySummary } from "../../src/report/text/replay-lines.ts";
 import type { SearchResult, Verdict } from "../../src/search/result.ts";
 import { snapshotOfReport } from "../../src/viewer/app/report-file.ts";
 import { shownBy } from "./pages.ts";
@@ -100,14 +100,14 @@ function withLimits({ run: info, result: searched }: ReportInput): ReportInput {
   );
 }
 
-const REPLAYS: Record<ReplayOutcome, Replayed["expected"]> = {
+const REPLAYS: Record<ReplayOutcome, ReplaySummary["expected"]> = {
   replayed: null,
   "claim-met": { outcome: "holds", met: true, why: null },
   "claim-not-met": { outcome: "deadlock", met: false, why: "the expected failure does not occur" },
 };
 
 /** Returns a replay in which nothing fails, or which ends in `failure`. */
-function replayInput(expected: Replayed["expected"], failure?: Violation): ReportInput {
+function replayInput(expected: ReplaySummary["expected"], failure?: Violation): ReportInput {
   const ending = failure ?? scenarioOf([step(0, null, {}), step(1, "Timeout(n1)", {})]);
   const input = reportInput(amended(result(), { violations: [ending] }), run(), { expected });
   const outside = [{ step: 1, constraint: "Small" }];
@@ -115,16 +115,16 @@ function replayInput(expected: Replayed["expected"], failure?: Violation): Repor
   return { ...input, replay };
 }
 
-const INPUTS: readonly (readonly [Outcome, string, ReportInput])[] = [
+const INPUTS: readonly (readonly [ResultKind, string, ReportInput])[] = [
   ...Object.entries(CASES).flatMap(([kind, [verdict, , facts, settings]]) => {
     const input = reportInput(result({ verdict, ...facts }), run(settings));
     return [
-      [kind as Outcome, "a plain check", input] as const,
-      [kind as Outcome, "a check with limits", withLimits(input)] as const,
+      [kind as ResultKind, "a plain check", input] as const,
+      [kind as ResultKind, "a check with limits", withLimits(input)] as const,
     ];
   }),
   ...Object.entries(REPLAYS).map(
-    ([kind, claim]) => [kind as Outcome, "a replay", replayInput(claim)] as const,
+    ([kind, claim]) => [kind as ResultKind, "a replay", replayInput(claim)] as const,
   ),
   [
     "claim-met",
@@ -189,7 +189,7 @@ const READERS: Record<ReportKindName, Reader | "only steps"> = {
 
 /** Returns the outcomes that a text names in capitals. */
 function verdictsIn(text: string): string[] {
-  const words = Object.keys(CASES).map((kind) => outcomeWords(kind as Outcome).toUpperCase());
+  const words = Object.keys(CASES).map((kind) => outcomeWords(kind as ResultKind).toUpperCase());
   const longestFirst = words.sort((a, b) => b.length - a.length).join("|");
   return [...new Set(text.match(new RegExp(`\\b(?:${longestFirst})\\b`, "g")))];
 }
@@ -253,7 +253,7 @@ describe.each(Object.entries(CASES))("%s", (kind, [verdict, exitCode, facts, set
     const fails = exitCode !== 0 && verdict !== "stopped";
     expect([github.includes("::error"), /<(failure|error) /.test(junit)]).toEqual([fails, fails]);
     expect(github.includes("has no verdict")).toBe(verdict === "stopped");
-    expect(TONES[kind as Outcome] === "good").toBe(exitCode === 0 && kind !== "counted");
+    expect(TONES[kind as ResultKind] === "good").toBe(exitCode === 0 && kind !== "counted");
   });
 
   test("the exit code and --expect agree", () => {

@@ -1,6 +1,6 @@
 /** Runs that break a temporal property go on for ever: every kind of report says so, and none says what is not so. */
 import { expect, test } from "vitest";
-import type { Ending, Violation } from "../../src/engine/step/trace.ts";
+import type { LassoLoop, Violation } from "../../src/engine/step/trace.ts";
 import { checkReport } from "../../src/report/formats/json.ts";
 import { REPORT_KINDS } from "../../src/report/formats/kinds.ts";
 import type { ReportInput } from "../../src/report/formats/report-input.ts";
@@ -150,13 +150,13 @@ test.each([
   ["eventuallyAlways", 1, "Up(n1) is false infinitely often."],
   ["eventuallyAlways", 4, "Up(n1) stays false forever."],
 ] as const)("the text names the unmet goal of %s, with a loop back to %i", (kind, loopTo, text) => {
-  const ending: Ending = { loopTo, fair: [] };
+  const ending: LassoLoop = { loopTo, fair: [] };
   expect(lassoSentences("Up(n1)", kind, ending, 4)).toEqual([text]);
 });
 
 test("an action that is disabled throughout the loop is listed last, and weak fairness is not blamed", () => {
   const never = { impossibleAt: 1, isNeverPossible: true } as const;
-  const ending: Ending = {
+  const ending: LassoLoop = {
     loopTo: 1,
     fair: [
       fair("Take", never),

@@ -11,7 +11,7 @@ import {
   driverWaitEnds,
   publishCalls,
 } from "../../src/search/spec-calls.ts";
-import { Watch } from "../../src/search/watch.ts";
+import { SearchMonitor } from "../../src/search/watch.ts";
 import { DEFAULTS, searchOptions } from "../support/engine.ts";
 
 afterEach(() => vi.useRealTimers());
@@ -27,7 +27,7 @@ test("a search that is stopped while it builds a trace names the limit as its re
   const giveUp = vi.fn();
   const options = { ...DEFAULTS, secondsMax: 1, memoryBytesMax: 2 ** 40 };
   const watched = { control, calls, giveUp, useWorkers: vi.fn(), onMemory: vi.fn(), conclude: vi.fn() };
-  const watch = new Watch(watched, options, {});
+  const watch = new SearchMonitor(watched, options, {});
   vi.advanceTimersByTime(5000);
   watch.end();
   expect(giveUp).toHaveBeenCalledWith("action Slow");
@@ -38,7 +38,7 @@ test("a search whose time is declared up stops, and may take long to build its t
   vi.useFakeTimers();
   const [control, giveUp] = [new Int32Array(CONTROL_WORDS), vi.fn()];
   const hooks = { giveUp, useWorkers: vi.fn(), onMemory: vi.fn(), conclude: vi.fn() };
-  const watch = new Watch(
+  const watch = new SearchMonitor(
     { control, calls: callMemory(1), ...hooks },
     { ...DEFAULTS, memoryBytesMax: 2 ** 40 },
     { isTimeUp: () => true },
@@ -56,7 +56,7 @@ test("one timer asks all workers for growing variables, and its intervals double
   vi.useFakeTimers();
   const control = new Int32Array(CONTROL_WORDS);
   const hooks = { giveUp: vi.fn(), useWorkers: vi.fn(), onMemory: vi.fn(), conclude: vi.fn() };
-  const watch = new Watch(
+  const watch = new SearchMonitor(
     { control, calls: callMemory(1), ...hooks },
     { ...DEFAULTS, memoryBytesMax: 2 ** 40 },
     {},
@@ -83,7 +83,7 @@ describe("a call that begins just before the time limit of a simulation", () => 
     const options = searchOptions({ task, secondsMax: 40, memoryBytesMax: 2 ** 40 });
     const watched = { control, calls, giveUp, useWorkers: vi.fn(), onMemory: vi.fn(), conclude: vi.fn() };
     const interrupt = new AbortController();
-    const watch = new Watch(watched, options, { signal: interrupt.signal });
+    const watch = new SearchMonitor(watched, options, { signal: interrupt.signal });
     pass(39.9);
     callBegins("action Late");
     rest(interrupt);

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import checks from "../../specs/manifest.ts";
 import { SWITCHES } from "../../specs/raft/modules/index.ts";
-import type { ParameterValues } from "../../src/search/bounds/declare.ts";
+import type { ParameterAssignment } from "../../src/search/bounds/declare.ts";
 import { limitsOf } from "../../src/search/bounds/sizes.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
 import type { Model } from "../../src/spec/model/model.ts";
@@ -32,7 +32,8 @@ const SETTINGS = [
 const FINITE = ["linearizable-memory", "zookeeper-election"];
 
 const specOf = async (file: string): Promise<Spec> => (await import(join(ROOT, file))).default;
-const modelOf = (spec: Spec, values: ParameterValues = {}): Model => spec.instantiate(spec.resolve(values));
+const modelOf = (spec: Spec, values: ParameterAssignment = {}): Model =>
+  spec.instantiate(spec.resolve(values));
 
 function shortcutsOf({ shortcutsOn, simplifications, shortcutMeanings }: Model) {
   const names = [...shortcutsOn.keys(), ...simplifications];
@@ -40,7 +41,7 @@ function shortcutsOf({ shortcutsOn, simplifications, shortcutMeanings }: Model) 
 }
 
 /** Returns the models in which one parameter has another value. A spec refuses that if the parameter's module is off. */
-function neighboursOf(spec: Spec, given: ParameterValues, name: string): Model[] {
+function neighboursOf(spec: Spec, given: ParameterAssignment, name: string): Model[] {
   const value = Number(spec.resolve(given)[name]);
   return [value + 1, value - 1].flatMap((other) => {
     try {
@@ -55,8 +56,8 @@ const ALL_MODULES = {
   ...Object.fromEntries(Object.keys(SWITCHES).map((name) => [name, true])),
   ...{ compaction: true, chunks: 2, tornWrites: true },
 };
-const MODELS: [string, ParameterValues][] = [
-  ...FILES.map((file): [string, ParameterValues] => [file, {}]),
+const MODELS: [string, ParameterAssignment][] = [
+  ...FILES.map((file): [string, ParameterAssignment] => [file, {}]),
   ["specs/raft-modules.ts", ALL_MODULES],
 ];
 
@@ -100,7 +101,7 @@ describe.each(MODELS)("%s", (file, given) => {
 
 test("a Raft module adds its own shortcuts, and removes those that it makes needless", async () => {
   const spec = await specOf("specs/raft-modules.ts");
-  const namesWith = (values: ParameterValues) => [...modelOf(spec, values).simplifications];
+  const namesWith = (values: ParameterAssignment) => [...modelOf(spec, values).simplifications];
   expect(namesWith({})).toContain("no pipelining");
   expect(namesWith({ pipelining: true })).not.toContain("no pipelining");
   expect(namesWith({ snapshots: true })).toEqual(expect.arrayContaining(["kept entries", "whole snapshots"]));

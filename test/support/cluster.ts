@@ -2,11 +2,11 @@
 
 import { objectionIn } from "../../src/engine/objections/objection-error.ts";
 import { followPlan } from "../../src/search/plan/follow-plan.ts";
-import type { Found } from "../../src/spark/blocks/exchange.ts";
-import { type Cluster, searchOn } from "../../src/spark/cluster-search.ts";
+import type { PartitionBlock } from "../../src/spark/blocks/exchange.ts";
+import { type LevelStore, searchOn } from "../../src/spark/cluster-search.ts";
 import { coordinatorOf } from "../../src/spark/coordinator.ts";
 import type { Counted, Progressed } from "../../src/spark/counts.ts";
-import { Expander, type Level, type Marked } from "../../src/spark/expander.ts";
+import { Expander, type LevelToExpand, type Marked } from "../../src/spark/expander.ts";
 import { Merge } from "../../src/spark/merge.ts";
 import { takeSpecError } from "../../src/spec/errors.ts";
 import type { Model } from "../../src/spec/model/model.ts";
@@ -21,8 +21,8 @@ export interface Tasks {
   readonly isWarm: boolean;
 }
 
-class ClusterHere implements Cluster {
-  readonly levels: (readonly Found[])[] = [];
+class ClusterHere implements LevelStore {
+  readonly levels: (readonly PartitionBlock[])[] = [];
   readonly #make: () => Expander;
   readonly #tasks: Tasks;
   #kept: Expander | null = null;
@@ -46,13 +46,13 @@ class ClusterHere implements Cluster {
     return this.#tasks.partitions;
   }
 
-  async begin(blocks: readonly Found[]): Promise<void> {
+  async begin(blocks: readonly PartitionBlock[]): Promise<void> {
     this.levels.push(blocks);
   }
 
   async commit(_: Progressed): Promise<void> {}
 
-  async expand(level: Level): Promise<{ counted: Counted[]; stateCount: number }> {
+  async expand(level: LevelToExpand): Promise<{ counted: Counted[]; stateCount: number }> {
     const { partitions, blockStates } = this.#tasks;
     const merges = Array.from({ length: partitions }, () => new Merge());
     const counted = this.levels[level.depth]!.map(({ block }) => {
@@ -71,7 +71,7 @@ class ClusterHere implements Cluster {
     return { counted, stateCount: made.reduce((sum, { stateCount }) => sum + stateCount, 0) };
   }
 
-  async mark(level: Level, target: number, above: readonly Marked[]): Promise<Marked[]> {
+  async mark(level: LevelToExpand, target: number, above: readonly Marked[]): Promise<Marked[]> {
     return this.levels[level.depth]!.flatMap(({ block }) => [
       ...this.#expander.mark([block], level, target, above),
     ]);

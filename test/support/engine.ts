@@ -17,9 +17,9 @@ import { PARTITIONS } from "../../src/search/disk/state-bytes.ts";
 import { StateFiles } from "../../src/search/disk/state-files.ts";
 import type { Storage } from "../../src/search/disk/storage.ts";
 import type { SearchHooks, SearchOptions } from "../../src/search/options.ts";
-import { type Asked, planFor } from "../../src/search/plan/plan.ts";
+import { planFor, type RequestedPlan } from "../../src/search/plan/plan.ts";
 import type { SearchResult } from "../../src/search/result.ts";
-import { type AttemptSetup, type Searched, searchHere } from "../../src/search/search-here.ts";
+import { type AttemptSetup, type InThreadResult, searchHere } from "../../src/search/search-here.ts";
 import { memoryNeeds, wipeMemory } from "../../src/search/worker.ts";
 import { defineSpec } from "../../src/spec/define-spec.ts";
 import { takeSpecError } from "../../src/spec/errors.ts";
@@ -43,7 +43,7 @@ export const DEFAULTS: SearchOptions = {
 };
 
 /** A test may give the fields of a first plan instead of a plan. A task implies its method. */
-export type TestOptions = Partial<SearchOptions & Asked>;
+export type TestOptions = Partial<SearchOptions & RequestedPlan>;
 
 export function searchOptions({ method, symmetry, skipsIdle, ...given }: TestOptions): SearchOptions {
   if (given.plan && (method ?? symmetry ?? skipsIdle) !== undefined)
@@ -123,7 +123,7 @@ export function explore(
 }
 
 /** What a search in this thread found. */
-export type Explored = Searched;
+export type Explored = InThreadResult;
 
 // The built package, past the test runner's own module loader: its threads import it as users do.
 const require = createRequire(import.meta.url);

@@ -9,23 +9,23 @@ import { connect, type Socket } from "node:net";
 import { join } from "node:path";
 import type { Readable, Writable } from "node:stream";
 import { setTimeout } from "node:timers/promises";
-import type { Found } from "../../src/spark/blocks/exchange.ts";
+import type { PartitionBlock } from "../../src/spark/blocks/exchange.ts";
 import { inPresentFormat } from "../../src/spark/blocks/format-1.ts";
-import type { Level } from "../../src/spark/expander.ts";
-import { type Frame, frameOf, LENGTHS_BYTES, lengthsIn } from "../../src/spark/frames.ts";
+import type { LevelToExpand } from "../../src/spark/expander.ts";
+import { frameOf, LENGTHS_BYTES, lengthsIn, type SparkFrame } from "../../src/spark/frames.ts";
 import { Merge } from "../../src/spark/merge.ts";
 import type { ListedExecutor, ReadFailure } from "../../src/spark/setup/executor-watch.ts";
-import type { Claim } from "../../src/spark/setup/storage-lock.ts";
+import type { LockRecord } from "../../src/spark/setup/storage-lock.ts";
 import type { SentFiles } from "../../src/spark/spark-driver.ts";
 import type { Committed } from "../../src/spark/stored-search.ts";
 import { BINARY, cleanEnvironment, type Ran, ROOT, Scratch } from "../cli/binary.ts";
 
 /** The contents of `--storage`, by depth. */
 export interface Storage {
-  readonly levels: (readonly Found[])[];
+  readonly levels: (readonly PartitionBlock[])[];
   readonly commits: Committed[];
   /** The files of the lock; absent until a command has locked the storage. */
-  claims?: Claim[];
+  claims?: LockRecord[];
 }
 
 /** Reads a frozen storage. */
@@ -65,13 +65,13 @@ type Request =
   | Expansion;
 
 type LockRequest =
-  | ({ readonly do: "lock" } & Pick<Claim, "name" | "holder">)
+  | ({ readonly do: "lock" } & Pick<LockRecord, "name" | "holder">)
   | { readonly do: "remove-claim"; readonly name: string }
   | { readonly do: "list-claims" | "unlock" };
 
 interface Expansion {
   readonly do: "expand";
-  readonly level: Level;
+  readonly level: LevelToExpand;
   readonly widths: readonly number[];
   readonly partitions: number;
   readonly stores: boolean;
@@ -133,7 +133,7 @@ class MockDriver {
   readonly #root: string;
   #claimName: string | null = null;
   #executor: ChildProcessWithoutNullStreams | null = null;
-  #answers: AsyncGenerator<Frame<FromExecutor>> | null = null;
+  #answers: AsyncGenerator<SparkFrame<FromExecutor>> | null = null;
 
   constructor(storage: Storage, machines: Machines, root: string) {
     this.#storage = storage;
@@ -204,7 +204,7 @@ class MockDriver {
     }
   }
 
-  #claimsAfter(request: LockRequest): readonly Claim[] {
+  #claimsAfter(request: LockRequest): readonly LockRecord[] {
     const { claims = [] } = this.#storage;
     if (request.do === "list-claims") return claims;
     if (request.do === "lock") {
@@ -247,7 +247,11 @@ class MockDriver {
     return { counted: [report], known, states: made.reduce((sum, { stateCount }) => sum + stateCount, 0) };
   }
 
-  async #runTask(level: Level, partitions: number, onFound: (found: Found) => void): Promise<object> {
+  async #runTask(
+    level: LevelToExpand,
+    partitions: number,
+    onFound: (found: PartitionBlock) => void,
+  ): Promise<object> {
     const { stdin } = this.#executor!;
     const blocks = this.#storage.levels[level.depth].map(({ block }) => block);
     send(stdin, { do: "expand", level, partitions });
@@ -266,7 +270,7 @@ function send(stream: Writable, head: unknown, data?: Uint8Array): void {
   stream.write(Buffer.concat(frameOf(head, data)));
 }
 
-async function* framesOf<Head>(stream: Readable): AsyncGenerator<Frame<Head>> {
+async function* framesOf<Head>(stream: Readable): AsyncGenerator<SparkFrame<Head>> {
   let received = Buffer.alloc(0);
   for await (const bytes of stream) {
     received = Buffer.concat([received, bytes]);

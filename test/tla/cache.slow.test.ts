@@ -1,8 +1,8 @@
 /** Definitions are cached across states, and large branches are compiled late. Neither may change a result. */
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { AsymmetryError } from "../../src/spec/errors.ts";
-import { Tree } from "../../src/tla/cache/tree.ts";
-import { Unit } from "../../src/tla/compile/unit.ts";
+import { ResultTree } from "../../src/tla/cache/tree.ts";
+import { CompilationUnit } from "../../src/tla/compile/unit.ts";
 import { collectingMisses } from "../../src/tla/values/misses.ts";
 import { workSince } from "../../src/tla/values/work.ts";
 import { explore } from "../support/engine.ts";
@@ -62,7 +62,7 @@ Inv == IF t >= 0 THEN ${claim} ELSE FALSE`,
     ["the level", 'D == Slow(TLCGet("level") % 2)', "D # t % 2"],
     ["values with equal hashes", "", "Slow({(t % 3) * 2^29}) = {(t % 3) * 2^29}"],
   ])("if it reads %s", (_, definitions, claim) => {
-    const stores = vi.spyOn(Tree.prototype, "add");
+    const stores = vi.spyOn(ResultTree.prototype, "add");
     expect(searched(claiming(definitions, claim))).toEqual({ distinct: 301, failures: [] });
     expect(stores).toHaveBeenCalled();
   });
@@ -161,7 +161,7 @@ Next == \E i \in {x} : LET a == i + 1 IN x < 3 /\ IF ${condition} THEN ${PADDING
     ["x = 9", "4 generated, 4 distinct", false],
     ["x = 2", "5 generated, 5 distinct", true],
   ])("is compiled only if it is reached: %s", (condition, result, isCompiled) => {
-    const { mock } = vi.spyOn(Unit.prototype, "finish");
+    const { mock } = vi.spyOn(CompilationUnit.prototype, "finish");
     expect(resultOf(modelOf(branching(condition, raw`x' = a \/ x' = a + i`)))).toBe(result);
     expect(mock.calls.some(([, code]) => code.includes("(1099)"))).toBe(isCompiled);
   });

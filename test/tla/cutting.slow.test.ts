@@ -5,7 +5,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { Frame } from "../../src/tla/compile/frame.ts";
-import { type Values, valuesIn } from "../../src/tla/model/sample.ts";
+import { type VariableValues, valuesIn } from "../../src/tla/model/sample.ts";
 import { textOf } from "../../src/tla/values/text.ts";
 import { explore, memoryFor } from "../support/engine.ts";
 import { filesOf, type TlaCase } from "./models.ts";
@@ -76,10 +76,10 @@ function plainSearch(one: TlaCase): { generated: number; distinct: number; viola
   const [holds, allows] = ["Inv", "Step"].map((text) =>
     program.evaluator(program.expression({ file: "", text })),
   );
-  const seen = new Map<string, Values>();
+  const seen = new Map<string, VariableValues>();
   const violated = new Set<string>();
   let generated = 0;
-  const reach = (from: Values | null) => (built: Frame) => {
+  const reach = (from: VariableValues | null) => (built: Frame) => {
     const state = valuesIn(program, built);
     generated++;
     seen.set(state.map(textOf).join(), state);

@@ -4,14 +4,14 @@ import type { Program } from "../../src/tla/program.ts";
 import { codeOf, valueOfCode } from "../../src/tla/values/code.ts";
 import { same } from "../../src/tla/values/order.ts";
 import { textOf } from "../../src/tla/values/text.ts";
-import type { Value } from "../../src/tla/values/value.ts";
+import type { TlaValue } from "../../src/tla/values/value.ts";
 import { CONSTANTS, EXPRESSIONS, moduleOf } from "./expressions.ts";
 import { errorOf, programOf, recorded } from "./support.ts";
 
 const { raw } = String;
 const RECORDED = recorded("expressions");
 
-function valueIn(program: Program, text: string): Value {
+function valueIn(program: Program, text: string): TlaValue {
   return program.constant(program.expression({ file: "input", text }));
 }
 

@@ -6,13 +6,13 @@ import { Codec } from "../../src/engine/parts/codec.ts";
 import { AsymmetryError } from "../../src/spec/errors.ts";
 import { commutes } from "../../src/tla/library/any-order.ts";
 import { Encoder } from "../../src/tla/split/encoder.ts";
-import { Layout } from "../../src/tla/split/layout.ts";
-import { Store } from "../../src/tla/split/stored.ts";
+import { PartLayout } from "../../src/tla/split/layout.ts";
+import { ValueStore } from "../../src/tla/split/stored.ts";
 import { termsIn } from "../../src/tla/terms/term.ts";
 import { fromEntries } from "../../src/tla/values/functions.ts";
 import { same, setOf } from "../../src/tla/values/order.ts";
 import { textOf } from "../../src/tla/values/text.ts";
-import { tupleOf, type Value } from "../../src/tla/values/value.ts";
+import { type TlaValue, tupleOf } from "../../src/tla/values/value.ts";
 import { modelOf as declared, explore } from "../support/engine.ts";
 import type { TlaCase } from "./models.ts";
 import { modelOf, programOf } from "./support.ts";
@@ -44,12 +44,12 @@ Sym == Swaps(N) \cup Swaps(W)
     `INIT Init NEXT Next SYMMETRY Sym CONSTANTS N = {n1, n2, n3} W = {${workers}} Nil = Nil`,
   );
   const { names, orbits, variables } = program;
-  let layout!: Layout;
+  let layout!: PartLayout;
   declared((m) => {
     const sets = orbits.map((orbit, at) => m.namedIds(`set${at}`, orbit.map(textOf), false));
     const example = tupleOf([0]);
     const shape = { kind: "keyed", example, children: [{ kind: "whole" }] } as const;
-    layout = new Layout(m, new Store(names, orbits, sets), new Map([[variables[0], shape]]));
+    layout = new PartLayout(m, new ValueStore(names, orbits, sets), new Map([[variables[0], shape]]));
   });
   const { store } = layout;
   const encoder = new Encoder(layout);
@@ -67,15 +67,15 @@ Sym == Swaps(N) \cup Swaps(W)
     .map((text) => names.string(text));
   const integers = fc.oneof(fc.integer({ min: -70, max: 70 }), fc.integer());
   const some = <T>(item: fc.Arbitrary<T>) => fc.array(item, { maxLength: 3 });
-  const functionOf = (entries: [Value, Value][]): Value =>
+  const functionOf = (entries: [TlaValue, TlaValue][]): TlaValue =>
     fromEntries(entries.filter(([key], at) => entries.findIndex(([other]) => same(key, other)) === at));
 
   /** A type is a generator of values that can be compared with each other. A model value belongs to every type. */
-  const { type } = fc.letrec<{ type: fc.Arbitrary<Value> }>((tie) => ({
+  const { type } = fc.letrec<{ type: fc.Arbitrary<TlaValue> }>((tie) => ({
     type: fc
       .oneof(
         { maxDepth: 3 },
-        fc.constantFrom<fc.Arbitrary<Value>>(modelValues, strings, integers, fc.boolean()),
+        fc.constantFrom<fc.Arbitrary<TlaValue>>(modelValues, strings, integers, fc.boolean()),
         tie("type").map((member) => some(member).map((members) => setOf([...members]))),
         tie("type").map((item) => some(item).map(tupleOf)),
         fc.tuple(tie("type"), tie("type")).map(([key, item]) => some(fc.tuple(key, item)).map(functionOf)),
@@ -98,7 +98,7 @@ Sym == Swaps(N) \cup Swaps(W)
       fc.property(values, (value) => {
         const bytes = bytesOf(store.encode(value));
         expect(encoder.encode(value)).toBe(bytes);
-        const decoded = encoder.decode(bytes, layout.parts[0].slot) as Value;
+        const decoded = encoder.decode(bytes, layout.parts[0].slot) as TlaValue;
         expect(same(decoded, value)).toBe(true);
         // A decoded value caches its encoding, and a step reuses that encoding inside a new value.
         expect(encoder.encode(tupleOf([decoded]))).toBe(bytesOf(store.encode(tupleOf([value]))));
@@ -112,8 +112,8 @@ Sym == Swaps(N) \cup Swaps(W)
       fc.property(fc.array(fc.option(values), { minLength: 1, maxLength: 3 }), (all) => {
         const bytes = bytesOf(List(all.map((one) => (one === null ? null : store.encode(one)))));
         expect(encoder.encode(List(all))).toBe(bytes);
-        const decoded = encoder.decode(bytes, layout.fallbacks!.kind.firstSlot) as List<Value | null>;
-        const described = (one: Value | null) => (one === null ? null : textOf(one));
+        const decoded = encoder.decode(bytes, layout.fallbacks!.kind.firstSlot) as List<TlaValue | null>;
+        const described = (one: TlaValue | null) => (one === null ? null : textOf(one));
         expect(decoded.toArray().map(described)).toEqual(all.map(described));
       }),
       { seed: 2, numRuns: 200 },

@@ -1,20 +1,20 @@
 /** Steps made by hand for tests of the diagram: three nodes and a network whose content is given. */
 
 import type { Itf, TraceMessage, TraceStep } from "../../src/engine/step/trace.ts";
-import type { Failure, Subject } from "../../src/report/formats/page-data.ts";
+import type { PageHeader, ShownFailure } from "../../src/report/formats/page-data.ts";
 import { type Diagram, diagramOf } from "../../src/viewer/app/diagram/diagram.ts";
 import * as results from "../report/results.ts";
 import { declared, nodeNames } from "./synthetic.ts";
 
 export const NODES = nodeNames(3);
 
-export const SUBJECT: Subject = {
+export const SUBJECT: PageHeader = {
   ...results.run({ declared: declared(NODES), networks: ["net"], budgets: ["faults"] }),
   verdict: "violated",
   facts: [],
 };
 
-export const FAILURE: Failure = {
+export const FAILURE: ShownFailure = {
   kind: "invariant",
   property: "ElectionSafety",
   instance: "",
@@ -25,7 +25,7 @@ export const FAILURE: Failure = {
 
 export const diagram = (
   steps: readonly TraceStep[],
-  failure: Failure | null = null,
+  failure: ShownFailure | null = null,
   subject = SUBJECT,
 ): Diagram => diagramOf({ steps, failure }, subject);
 

@@ -1,12 +1,12 @@
 /** What a failure goes back to, and how much of that is shown. */
 import { expect, test } from "vitest";
-import type { Failure } from "../../src/report/formats/page-data.ts";
+import type { ShownFailure } from "../../src/report/formats/page-data.ts";
 import { chainOf, mostRelevant } from "../../src/viewer/app/diagram/chain.ts";
 import { shownSteps } from "../../src/viewer/app/diagram/diagram.ts";
 import * as results from "../report/results.ts";
 import { diagram, FAILURE, holding, message, START, sending } from "./by-hand.ts";
 
-const because = (...links: readonly (readonly [step: number, by: number | null])[]): Failure => ({
+const because = (...links: readonly (readonly [step: number, by: number | null])[]): ShownFailure => ({
   ...FAILURE,
   causes: links.map(([step, by]) => ({ step, what: "x", by })),
 });

@@ -6,15 +6,15 @@ import { same } from "../../src/report/itf.ts";
 import {
   changeCount,
   childrenOf,
-  type Difference,
   difference,
   differencesOf,
   hasParts,
+  type MarkedChange,
   matches,
 } from "../../src/viewer/app/page/changes.ts";
 
 /** The leaves that are not as before: `path mark before after`. */
-function told(one: Difference): string[] {
+function told(one: MarkedChange): string[] {
   if (one.mark === "same") return [];
   const children = one.mark === "changed" ? childrenOf(one) : [];
   if (children.length > 0) return children.flatMap(told);

@@ -1,12 +1,12 @@
 /** Which lanes there are besides nodes, and what a reader would call the role of a node. */
 import { describe, expect, test } from "vitest";
 import type { Itf, TraceStep } from "../../src/engine/step/trace.ts";
-import type { Subject } from "../../src/report/formats/page-data.ts";
+import type { PageHeader } from "../../src/report/formats/page-data.ts";
 import { roleAt, rolesOf, sharedVariables, valueChange } from "../../src/viewer/app/diagram/lanes.ts";
 import * as results from "../report/results.ts";
 import { diagram, FAILURE, NODES, SUBJECT } from "./by-hand.ts";
 
-const withVariables = (variables: Subject["declared"]["variables"], members = NODES): Subject => ({
+const withVariables = (variables: PageHeader["declared"]["variables"], members = NODES): PageHeader => ({
   ...SUBJECT,
   networks: [],
   declared: { ...SUBJECT.declared, idSets: [{ name: "node", ordered: false, members }], variables },
@@ -15,7 +15,7 @@ const withVariables = (variables: Subject["declared"]["variables"], members = NO
 const trace = (...states: readonly Readonly<Record<string, Itf>>[]): TraceStep[] =>
   states.map((state, at) => results.step(at, at === 0 ? null : `Step${at}`, state));
 
-const lanes = (steps: readonly TraceStep[], subject: Subject): string[] =>
+const lanes = (steps: readonly TraceStep[], subject: PageHeader): string[] =>
   diagram(steps, null, subject).lanes.map(({ name }) => name);
 
 describe("lanes", () => {
@@ -24,7 +24,7 @@ describe("lanes", () => {
       { name: "node", ordered: false, members: ["n1", "n2"] },
       { name: "value", ordered: false, members: ["v1", "v2"] },
     ];
-    const of = (variables: Subject["declared"]["variables"]): string[] =>
+    const of = (variables: PageHeader["declared"]["variables"]): string[] =>
       lanes([results.step(0, null, {})], {
         ...SUBJECT,
         declared: { ...SUBJECT.declared, idSets, variables },

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import type { TraceStep } from "../../src/engine/step/trace.ts";
 import { rowOf } from "../../src/viewer/app/diagram/diagram.ts";
-import { type Line, linesOf } from "../../src/viewer/app/diagram/lines.ts";
+import { linesOf, type MessageLine } from "../../src/viewer/app/diagram/lines.ts";
 import * as results from "../report/results.ts";
 import { diagram, holding, message, NODES, START, SUBJECT, sending } from "./by-hand.ts";
 import { declared, nodeNames, syntheticTrace } from "./synthetic.ts";
@@ -13,7 +13,7 @@ const lines = (
   steps: readonly TraceStep[],
   shown: readonly number[] = [...steps.keys()],
   lanes: readonly string[] = NODES,
-): Line[] => linesOf(steps, diagram(steps), shown, lanes);
+): MessageLine[] => linesOf(steps, diagram(steps), shown, lanes);
 
 /** `Ping received 0@1 -> 1@2`: from lane 0 in row 1 to lane 1 in row 2. */
 const told = (...given: Parameters<typeof lines>): string[] =>

@@ -5,7 +5,7 @@
 
 import type { Itf, TraceMessage, TraceStep, Violation } from "../../src/engine/step/trace.ts";
 import type { ReportInput } from "../../src/report/formats/report-input.ts";
-import type { Declared } from "../../src/report/run-info.ts";
+import type { DeclaredModel } from "../../src/report/run-info.ts";
 import * as results from "../report/results.ts";
 
 export const PLACE = { file: "specs/made-up.ts", line: 12, column: 5 };
@@ -18,7 +18,7 @@ interface Node {
 
 type Sent = { readonly type: string; readonly from: string; readonly to: string; readonly term: number };
 
-export function declared(nodes: readonly string[]): Declared {
+export function declared(nodes: readonly string[]): DeclaredModel {
   return {
     idSets: [{ name: "node", ordered: false, members: nodes }],
     variables: [

@@ -4,7 +4,7 @@
  */
 import type { Spec } from "dscheck";
 import { cached } from "../../../src/base/maps.ts";
-import type { ParameterValues } from "../../../src/search/bounds/declare.ts";
+import type { ParameterAssignment } from "../../../src/search/bounds/declare.ts";
 import { planFor } from "../../../src/search/plan/plan.ts";
 import type { WalkBatch } from "../../../src/walks/batch.ts";
 import { SLICE } from "../../../src/walks/finder/finder.ts";
@@ -14,7 +14,7 @@ import { Tracks } from "../../../src/walks/finder/tracks.ts";
 import type { WalkerSetup } from "../../../src/walks/subject.ts";
 
 export interface Question {
-  readonly values: ParameterValues;
+  readonly values: ParameterAssignment;
   /** Null for all properties. */
   readonly properties: readonly string[] | null;
   readonly varies: boolean;

@@ -3,7 +3,7 @@ import { readFileSync, readlinkSync } from "node:fs";
 import { hostname } from "node:os";
 import { orElse } from "../errors.ts";
 
-export interface Holder {
+export interface LockHolder {
   readonly pid: number;
   /** The process's start time as the system reports it, or null. It guards against reuse of the pid. */
   readonly started: string | null;
@@ -12,13 +12,13 @@ export interface Holder {
   readonly place: string;
 }
 
-export function thisProcess(): Holder {
+export function thisProcess(): LockHolder {
   const { pid } = process;
   return { pid, started: startOf(pid), host: hostname(), place: placeHere() };
 }
 
 /** Whether the process that holds the lock has ended; null if that cannot be known. */
-export function isGone(holder: Holder | null): boolean | null {
+export function isGone(holder: LockHolder | null): boolean | null {
   if (holder === null || holder.place !== placeHere()) return null;
   if (holder.started !== null) return startOf(holder.pid) !== holder.started;
   // Without a start time, an existing pid proves nothing: it may have been reused.

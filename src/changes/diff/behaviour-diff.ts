@@ -12,10 +12,10 @@ import type { BoundResult, PropertyVerdict, SearchResult, Verdict } from "../../
 import type { ParameterValue } from "../../spec/parameters.ts";
 import type { CodeChanges } from "./declared-texts.ts";
 import type { Inclusion } from "./inclusion.ts";
-import { changedPairs, changeOf, type Pair } from "./paired.ts";
+import { changedPairs, changeOf, type PairedItem } from "./paired.ts";
 
 export interface ParameterChange
-  extends Pair<{ readonly default: ParameterValue; readonly value: ParameterValue }> {}
+  extends PairedItem<{ readonly default: ParameterValue; readonly value: ParameterValue }> {}
 
 /** The result of one inclusion check: is every behaviour of one version also a behaviour of the other? */
 export interface DirectionInput extends Omit<Inclusion, "difference"> {
@@ -55,7 +55,7 @@ export interface DiffInput {
   readonly seconds: number;
 }
 
-export interface PropertyChange extends Pair<PropertyVerdict> {
+export interface PropertyChange extends PairedItem<PropertyVerdict> {
   readonly change: "added" | "removed" | "verdict";
   /** The length of the old version's trace, or null. */
   readonly oldSteps: number | null;
@@ -63,11 +63,11 @@ export interface PropertyChange extends Pair<PropertyVerdict> {
   readonly newSteps: number | null;
 }
 
-export interface ActionChange extends Pair<{ readonly enabled: number; readonly generated: number }> {
+export interface ActionChange extends PairedItem<{ readonly enabled: number; readonly generated: number }> {
   readonly change: "added" | "removed" | "counts" | "enabled-now" | "never-enabled";
 }
 
-export interface BoundChange extends Pair<Omit<BoundResult, "name">> {}
+export interface BoundChange extends PairedItem<Omit<BoundResult, "name">> {}
 
 interface FailureChange {
   readonly name: string;

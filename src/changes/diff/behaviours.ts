@@ -9,7 +9,7 @@
  * steps. As in a check, a state outside the constraint can be entered but is not expanded.
  */
 
-import { BreadthFirst } from "../../base/breadth-first.ts";
+import { BreadthFirstQueue } from "../../base/breadth-first.ts";
 import { cached } from "../../base/maps.ts";
 import type { Parts, Stepper, Successor } from "../../engine/step/stepper.ts";
 import { MemoizedSteps, type NumberedSuccessor, type Numbers } from "./memoized-steps.ts";
@@ -22,13 +22,13 @@ const FIRST = 2;
 export const HIDDEN = 0;
 
 /** Why a state has no successor. "bound" means that a bound, a budget or a constraint blocks every step. */
-export type End = "final" | "deadlock" | "bound";
+export type TerminalKind = "final" | "deadlock" | "bound";
 
 /** Labels initial states, steps and ends. Steps with equal labels are indistinguishable; "" hides the step. */
 export interface Observer {
   readonly initial: (parts: Parts) => string;
   readonly step: (before: Parts, successor: Successor) => string;
-  readonly end: (how: End) => string;
+  readonly end: (how: TerminalKind) => string;
 }
 
 export interface TransitionSystem {
@@ -74,7 +74,7 @@ export function behavioursOf(stepper: Stepper, observer: Observer, statesMax: nu
     steps.firstStep.push(steps.label.length);
   };
   const memoized = new MemoizedSteps(stepper);
-  const states = new BreadthFirst<Numbers>();
+  const states = new BreadthFirstQueue<Numbers>();
   const enter = (state: Numbers): number => FIRST + states.add(state.join(), state);
   addState(
     stepper
@@ -117,7 +117,7 @@ function endIn(
   parts: Parts,
   numbers: Numbers,
   successors: readonly NumberedSuccessor[],
-): End | null {
+): TerminalKind | null {
   // This test spares most states the rule, which calls the spec without memoization.
   const isProgress = (one: NumberedSuccessor): boolean =>
     one.fault === null && one.numbers.some((number, slot) => number !== numbers[slot]);

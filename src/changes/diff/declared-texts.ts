@@ -9,7 +9,7 @@
 
 import { beforeEdits } from "../../sanitizer/lint/edits.ts";
 import { ParsedModule } from "../../sanitizer/lint/parsed-module.ts";
-import { type Node, partsOf } from "../../sanitizer/lint/syntax.ts";
+import { partsOf, type SyntaxNode } from "../../sanitizer/lint/syntax.ts";
 import type { Printed } from "../../sanitizer/printed.ts";
 import { type SourceLocation, TEMPORAL_KINDS } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
@@ -36,7 +36,7 @@ export function declaredTexts(file: string, { text, shifts }: Printed, model: Mo
   const declared: DeclaredText[] = [];
   const module = new ParsedModule(text, []);
   const { program } = module;
-  const callAt = (node: Node, at: number): Node | null => {
+  const callAt = (node: SyntaxNode, at: number): SyntaxNode | null => {
     for (const part of partsOf(node))
       if (part.start <= at && at < part.end) {
         const inner = callAt(part, at);
@@ -48,9 +48,10 @@ export function declaredTexts(file: string, { text, shifts }: Printed, model: Mo
     const call = callAt(program, at);
     if (call !== null) declared.push({ kind, name, text: text.slice(call.start, call.end) });
   }
-  const hasDeclaration = ({ start, end }: Node): boolean => offsets.some(({ at }) => start <= at && at < end);
+  const hasDeclaration = ({ start, end }: SyntaxNode): boolean =>
+    offsets.some(({ at }) => start <= at && at < end);
   const helpers: Helper[] = [];
-  const addHelpers = (node: Node): void => {
+  const addHelpers = (node: SyntaxNode): void => {
     const name = nameOf(node);
     if (name !== null && !hasDeclaration(node)) helpers.push({ name, node });
     // Do not descend into a declaration: its whole text is already in the list.
@@ -65,7 +66,7 @@ export function declaredTexts(file: string, { text, shifts }: Printed, model: Mo
   return [...declared, ...pieces.map((piece) => ({ kind: "helper", ...piece }))];
 }
 
-function isCalledAt(node: Node, at: number): boolean {
+function isCalledAt(node: SyntaxNode, at: number): boolean {
   return node.type === "CallExpression" && node.callee.start <= at && at < node.callee.end;
 }
 
@@ -80,14 +81,14 @@ function placesIn({ actions, properties, constraints, finals, fairness, ignores 
   ];
 }
 
-function nameOf(node: Node): string | null {
+function nameOf(node: SyntaxNode): string | null {
   if (node.type === "VariableDeclarator") return node.id.type === "Identifier" ? node.id.name : null;
   return node.type === "FunctionDeclaration" || node.type === "ClassDeclaration"
     ? (node.id?.name ?? null)
     : null;
 }
 
-export interface SpecCode {
+export interface DeclarationTexts {
   /** The `codeHash` of the bundle. */
   readonly hash: string;
   readonly texts: readonly DeclaredText[];
@@ -106,7 +107,7 @@ export interface CodeChanges {
 }
 
 /** Compares the code of two versions. Omits added and removed actions and properties, which are reported elsewhere. */
-export function codeChanges(before: SpecCode, after: SpecCode): CodeChanges {
+export function codeChanges(before: DeclarationTexts, after: DeclarationTexts): CodeChanges {
   const declared = new Set<string>(["action", "invariant", "step", "reachable", ...TEMPORAL_KINDS]);
   const functions = changedPairs([before.texts, after.texts], byName)
     .map((pair) => {

@@ -13,13 +13,13 @@ import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import type { Note } from "../../report/notes.ts";
 import type { RunInfo } from "../../report/run-info.ts";
-import type { SpecCode } from "./declared-texts.ts";
+import type { DeclarationTexts } from "./declared-texts.ts";
 import type { GivenParameters } from "./diff-worker.ts";
 
-export type Side = "old" | "new";
+export type VersionName = "old" | "new";
 
 export interface VersionSource {
-  readonly side: Side;
+  readonly side: VersionName;
   /** The spec file to load. */
   readonly path: string;
   /** The name shown to the user: a path, or git's `REVISION:path`. */
@@ -29,7 +29,7 @@ export interface VersionSource {
 }
 
 export interface CheckedVersion extends Pick<FinishedRun, "run" | "result"> {
-  readonly code: SpecCode;
+  readonly code: DeclarationTexts;
   /** The values that were asked for. `run` may describe another size. */
   readonly values: RunInfo["parameters"];
 }

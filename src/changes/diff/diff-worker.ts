@@ -7,7 +7,6 @@
 
 import { orElse } from "../../base/errors.ts";
 import { specScope } from "../../base/spec-scope.ts";
-import type { Values } from "../../check/compare/repair.ts";
 import { type Counterexample, type FailingModel, sameFailureWith } from "../../check/compare/same-failure.ts";
 import { codeHash } from "../../check/load/content-hash.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
@@ -22,6 +21,7 @@ import { traceStep } from "../../engine/step/trace-step.ts";
 import { suitsReduce, whyNotReduced } from "../../reduce/reduce-off.ts";
 import { readPrinted } from "../../sanitizer/printed.ts";
 import { FOR_MESSAGES, followPlanHere } from "../../search/attempt/in-thread.ts";
+import type { ParameterAssignment } from "../../search/bounds/declare.ts";
 import { canStart, declaredWith, type SizedModel } from "../../search/bounds/declare.ts";
 import { firstPlan } from "../../search/plan/plan.ts";
 import type { Model } from "../../spec/model/model.ts";
@@ -29,8 +29,8 @@ import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
 import { unlimitedRoundsOf } from "../../spec/rounds.ts";
 import type { PropertySelection } from "../../spec/selection.ts";
 import { behavioursOf, ENDED, replay, type TransitionSystem } from "./behaviours.ts";
-import { declaredTexts, type SpecCode } from "./declared-texts.ts";
-import { modelObserver, type Observation } from "./observation.ts";
+import { type DeclarationTexts, declaredTexts } from "./declared-texts.ts";
+import { modelObserver, type ObservedItems } from "./observation.ts";
 import type { Outline } from "./outline/change.ts";
 import type { ComparedSearches, ComparisonSettings } from "./reductions/comparisons.ts";
 import type { ComparedSearch, Reductions } from "./reductions/reductions-report.ts";
@@ -72,7 +72,7 @@ export async function load(file: string): Promise<Record<string, Parameter>> {
 
 export async function declare(
   given: GivenParameters,
-): Promise<{ values: Record<string, ParameterValue>; code: SpecCode }> {
+): Promise<{ values: Record<string, ParameterValue>; code: DeclarationTexts }> {
   const { spec, bundle, resolve, instantiate } = version.loaded!;
   version.values = resolve(givenParameters(spec, { parameters: given, caller: "command" }));
   version.model = instantiate(version.values!);
@@ -81,7 +81,7 @@ export async function declare(
 }
 
 export function explore(
-  observation: Observation,
+  observation: ObservedItems,
   namesNetworks: boolean,
   statesMax: number,
 ): ExploredVersion {
@@ -190,7 +190,7 @@ export async function cutStep(
 }
 
 /** Returns the values that a search gives to the parameters which have another default in a simulation. */
-export function valuesOfSearch(given: GivenParameters): Values {
+export function valuesOfSearch(given: GivenParameters): ParameterAssignment {
   const { spec, resolve } = version.loaded!;
   const values = resolve(givenParameters(spec, { parameters: given, caller: "command" }));
   return Object.fromEntries(
@@ -221,7 +221,11 @@ export async function smallerModels(
   return muted(() => smallerModelsOf(version.loaded!.spec, sizedModelOf(given)!, request));
 }
 
-export function sameFailure(switches: Values, model: FailingModel, failure: Counterexample): Values | null {
+export function sameFailure(
+  switches: ParameterAssignment,
+  model: FailingModel,
+  failure: Counterexample,
+): ParameterAssignment | null {
   return sameFailureWith(switches, version.loaded!, model, failure);
 }
 

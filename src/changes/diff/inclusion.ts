@@ -19,7 +19,7 @@
 import { addTo, cached } from "../../base/maps.ts";
 import { BEFORE, HIDDEN, type TransitionSystem } from "./behaviours.ts";
 
-export interface Difference {
+export interface InclusionCounterexample {
   /** The labels of the observed steps. B can take all of them except the last. */
   readonly word: readonly number[];
   /** The step indexes of a shortest path in A with the labels `word`. The first step leads to an initial state. */
@@ -33,7 +33,7 @@ export interface Difference {
 export interface Inclusion {
   /** The number of pairs (a state of A, a set of states of B) that were explored. */
   readonly pairs: number;
-  readonly difference: Difference | null;
+  readonly difference: InclusionCounterexample | null;
   /** The limit that left the question open; null if a difference was found or inclusion holds. */
   readonly undecided: "pairs" | "states" | null;
 }

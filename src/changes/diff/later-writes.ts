@@ -3,24 +3,24 @@
  * a property that reads the helper depends on them.
  */
 import type { ParsedModule } from "../../sanitizer/lint/parsed-module.ts";
-import { type Node, partsOf } from "../../sanitizer/lint/syntax.ts";
+import { partsOf, type SyntaxNode } from "../../sanitizer/lint/syntax.ts";
 
 const CHANGING_METHOD = /^(set|add|delete|clear|push|pop|shift|unshift|splice|sort|reverse|fill)$/;
 
 export interface Helper {
   readonly name: string;
   /** A variable's declarator, a function or a class. */
-  readonly node: Node & { readonly id?: Node | null };
+  readonly node: SyntaxNode & { readonly id?: SyntaxNode | null };
 }
 
 /** `hasDeclaration` says whether a node contains an action, a property or the like. */
 export function laterWrites(
   module: ParsedModule,
   helpers: readonly Helper[],
-  hasDeclaration: (node: Node) => boolean,
+  hasDeclaration: (node: SyntaxNode) => boolean,
 ): { readonly name: string; readonly text: string }[] {
   const byVariable = new Map(helpers.map((one) => [module.variableOf(one.node.id!), one]));
-  const byNode = new Map<Node, Helper>(helpers.map((one) => [one.node, one]));
+  const byNode = new Map<SyntaxNode, Helper>(helpers.map((one) => [one.node, one]));
   byVariable.delete(null);
   return module.nodes.flatMap((node) => {
     const target = targetOf(module, node);
@@ -38,7 +38,7 @@ export function laterWrites(
 }
 
 /** Returns the expression that a node may change. A function that is called only for its effect may change anything that it names. */
-function targetOf(module: ParsedModule, node: Node): Node | null {
+function targetOf(module: ParsedModule, node: SyntaxNode): SyntaxNode | null {
   if (node.type === "AssignmentExpression") return node.left;
   if (node.type === "UpdateExpression") return node.argument;
   if (node.type !== "CallExpression" || module.parentOf(node)?.type !== "ExpressionStatement") return null;
@@ -49,15 +49,15 @@ function targetOf(module: ParsedModule, node: Node): Node | null {
 }
 
 /** Whether a helper is a function without a statement that could change a variable. */
-function writesNothing(module: ParsedModule, helper: Node): boolean {
-  const writes = (node: Node): boolean => targetOf(module, node) !== null || partsOf(node).some(writes);
+function writesNothing(module: ParsedModule, helper: SyntaxNode): boolean {
+  const writes = (node: SyntaxNode): boolean => targetOf(module, node) !== null || partsOf(node).some(writes);
   return helper.type === "FunctionDeclaration" && !writes(helper);
 }
 
-function rootOf(node: Node): Node {
+function rootOf(node: SyntaxNode): SyntaxNode {
   return node.type === "MemberExpression" ? rootOf(node.object) : node;
 }
 
-function isPlainCall(node: Node): boolean {
+function isPlainCall(node: SyntaxNode): boolean {
   return node.type === "CallExpression" && node.callee.type === "Identifier";
 }

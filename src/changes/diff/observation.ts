@@ -12,10 +12,10 @@ import { format, partPath, recordFields } from "../../report/itf.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { nameOfId } from "../../spec/values/ids.ts";
-import type { End } from "./behaviours.ts";
+import type { TerminalKind } from "./behaviours.ts";
 
 /** The observed part of a behaviour: the parsed form of `--observe`. */
-export interface Observation {
+export interface ObservedItems {
   readonly actions: "all" | readonly string[];
   readonly variables: readonly { readonly name: string; readonly path: readonly string[] }[];
   readonly sent: "all" | readonly string[];
@@ -29,7 +29,7 @@ export interface Observation {
  * Labels steps as `observed` says, and tracks which of the requested fields and message types occur. `namesNetworks`:
  * whether the label of a message includes the name of its network.
  */
-export function modelObserver(model: Model, observed: Observation, namesNetworks: boolean) {
+export function modelObserver(model: Model, observed: ObservedItems, namesNetworks: boolean) {
   const { actions, sent, received } = observed;
   const variables = observed.variables.map(({ name, path }) =>
     observedVariable(model.variables.find((variable) => variable.name === name)!, path),
@@ -53,7 +53,7 @@ export function modelObserver(model: Model, observed: Observation, namesNetworks
     return seen.join("; ");
   }
 
-  function end(how: End): string {
+  function end(how: TerminalKind): string {
     return observed.ends ? `ends (${how === "bound" ? "bound reached" : how})` : "";
   }
 

@@ -1,5 +1,5 @@
 /** An item of two versions of a spec, such as an action. Its value is null in a version that lacks it. */
-export interface Pair<Value> {
+export interface PairedItem<Value> {
   readonly name: string;
   readonly old: Value | null;
   readonly new: Value | null;
@@ -9,7 +9,7 @@ export interface Pair<Value> {
 export function changedPairs<Version, Value>(
   [before, after]: readonly [Version, Version],
   itemsOf: (version: Version) => Iterable<readonly [name: string, value: Value]>,
-): Pair<Value>[] {
+): PairedItem<Value>[] {
   const [olds, news] = [new Map(itemsOf(before)), new Map(itemsOf(after))];
   return [...new Set([...olds.keys(), ...news.keys()])]
     .map((name) => ({ name, old: olds.get(name) ?? null, new: news.get(name) ?? null }))
@@ -17,6 +17,9 @@ export function changedPairs<Version, Value>(
 }
 
 /** Returns "added" or "removed" if only one version has the item, and else `otherwise`. */
-export function changeOf<const Other>(pair: Pair<unknown>, otherwise: Other): "added" | "removed" | Other {
+export function changeOf<const Other>(
+  pair: PairedItem<unknown>,
+  otherwise: Other,
+): "added" | "removed" | Other {
   return pair.old === null ? "added" : pair.new === null ? "removed" : otherwise;
 }

@@ -6,17 +6,17 @@ import { dismissSpecError } from "../../engine/evaluation/evaluate-spec.ts";
 import { whyNotReduced } from "../../reduce/reduce-off.ts";
 import { inferRounds } from "../../reduce/rounds/infer/inferred-rounds.ts";
 import { obstaclesOf } from "../../reduce/rounds/infer/refusal.ts";
-import type { Obstacle } from "../../reduce/rounds/infer/remedies.ts";
+import type { RoundsObstacle } from "../../reduce/rounds/infer/remedies.ts";
 import { hasUnfitStructure } from "../../reduce/rounds/infer/structure.ts";
 import { isOnlyLimit, type SpecCode } from "../../sanitizer/limits/only-limit.ts";
-import type { ParameterValues } from "../../search/bounds/declare.ts";
+import type { ParameterAssignment } from "../../search/bounds/declare.ts";
 import { ANY } from "../../spec/faults/amounts.ts";
 import { TESTED_ROUNDS } from "../../spec/rounds.ts";
 import type { PropertySelection } from "../../spec/selection.ts";
 import { mentionsRounds, plainIntegers } from "../../spec/unlimited/parameters.ts";
 
 interface BoundedModel {
-  readonly parameters: ParameterValues;
+  readonly parameters: ParameterAssignment;
   readonly properties: PropertySelection;
 }
 
@@ -47,7 +47,7 @@ function obstaclesToAny(
   loaded: LoadedFile,
   name: string,
   { parameters, properties }: BoundedModel,
-): Obstacle[] | null {
+): RoundsObstacle[] | null {
   dismissSpecError();
   const model = loaded.instantiate(loaded.resolve({ ...parameters, [name]: ANY }));
   if (whyNotReduced(model, { properties }) !== null || hasUnfitStructure(model)) return null;

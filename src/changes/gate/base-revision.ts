@@ -26,10 +26,10 @@ import { type LoadedBase, loadBase } from "./change/base-config.ts";
 import { queuedFor } from "./change/github-event.ts";
 import { goneConfigs } from "./change/gone-configs.ts";
 import { mergeBaseWith } from "./change/merge-base.ts";
-import { type BaseConfig, type PathInBase, withPresentNames } from "./change/moves.ts";
+import { type BaseConfig, type FileInBase, withPresentNames } from "./change/moves.ts";
 import type { LoadedConfig } from "./load-config.ts";
 import type { CiCheck } from "./recorded-check.ts";
-import { type Key, keyOf } from "./result-cache.ts";
+import { keyOf, type ResultKey } from "./result-cache.ts";
 
 export interface Base {
   /** The revision as the user or the CI system named it. */
@@ -42,9 +42,9 @@ export interface Base {
   readonly config: BaseConfig | null;
   /** Set if the configuration was added after the base, and no other one is gone. */
   readonly hasNoGate?: true;
-  isUnchanged(check: CiCheck, key: Key): Promise<boolean>;
+  isUnchanged(check: CiCheck, key: ResultKey): Promise<boolean>;
   /** Whether the base checks the same spec with the same source, whatever the options are. */
-  hasSameSource(check: CiCheck, key: Key): Promise<boolean>;
+  hasSameSource(check: CiCheck, key: ResultKey): Promise<boolean>;
   dispose(): void;
 }
 
@@ -139,7 +139,7 @@ function comparisons(
   checks: readonly CiCheck[],
   { directory, borrowed }: LoadedBase,
 ): Pick<Base, "isUnchanged" | "hasSameSource"> {
-  const hasKey = async (check: CiCheck, { hash }: Key): Promise<boolean> =>
+  const hasKey = async (check: CiCheck, { hash }: ResultKey): Promise<boolean> =>
     (await keyOf(check, directory).catch(() => null))?.hash === hash;
   return {
     isUnchanged: async (check, key) => {
@@ -180,7 +180,7 @@ function expectationsOf({
   return JSON.stringify([Object.entries(counts).sort(), Object.entries(allow).sort(), limits]);
 }
 
-function pathsIn({ commit, root, tree: { top } }: Checkout): PathInBase {
+function pathsIn({ commit, root, tree: { top } }: Checkout): FileInBase {
   return (path) => {
     if (!existsSync(path)) return null;
     const former = formerPath(pathInRepository(path, top), commit, top);

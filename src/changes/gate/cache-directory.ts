@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { wrongOption } from "../../base/errors.ts";
 import { makeDirectory } from "../../base/files/outputs.ts";
 import { displayPath } from "../../base/os/paths.ts";
-import type { Arguments } from "../../check/command-line/arguments.ts";
+import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { warn } from "../../check/command-line/terminal.ts";
 
 export interface CacheDirectory {
@@ -13,7 +13,7 @@ export interface CacheDirectory {
 }
 
 /** Returns null for `--no-cache`. */
-export function cacheDirectory({ values, flags }: Arguments, project: string): CacheDirectory | null {
+export function cacheDirectory({ values, flags }: CommandArguments, project: string): CacheDirectory | null {
   const named = values.get("cache")?.[0];
   if (flags.has("no-cache")) {
     if (named !== undefined) throw wrongOption("--cache has no effect with --no-cache; remove one");

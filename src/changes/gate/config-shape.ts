@@ -7,7 +7,7 @@ import {
   fieldsOf,
   nonEmptyText,
   OBJECT,
-  type Shape,
+  type OptionSchema,
 } from "../../check/options/shapes.ts";
 import { TYPES_MODES } from "../../report/type-check.ts";
 import type { CiReport } from "./config.ts";
@@ -63,6 +63,6 @@ export function shapedConfig(given: unknown, wrong: Wrong): v.InferOutput<typeof
 }
 
 /** Returns optional fields that all have one shape. */
-function each<Value>(names: readonly string[], shape: Shape<Value>) {
+function each<Value>(names: readonly string[], shape: OptionSchema<Value>) {
   return v.entriesFromList(names, v.exactOptional(shape));
 }

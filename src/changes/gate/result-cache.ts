@@ -36,7 +36,7 @@ import type { CacheDirectory } from "./cache-directory.ts";
 import type { CiCheck } from "./recorded-check.ts";
 import { decisiveOptions } from "./recorded-check.ts";
 
-export interface Key {
+export interface ResultKey {
   readonly hash: string;
   /** Whether the spec may read data files or run a driver. The hash does not cover such files; the cached result lists them. */
   readonly readsData: boolean;
@@ -47,7 +47,7 @@ export interface Key {
  * relative to `root`, which is the working directory or its copy in the base revision. Throws a UserError if the spec
  * cannot be bundled.
  */
-export async function keyOf(check: CiCheck, root: string): Promise<Key | null> {
+export async function keyOf(check: CiCheck, root: string): Promise<ResultKey | null> {
   const bundled = await bundleSpec(check.path, check.files ?? {});
   try {
     if (bundled.readers.length > 0) return null;

@@ -24,7 +24,7 @@ import { coverageOf } from "./coverage/coverage.ts";
 import type { CiRow } from "./gate-text.ts";
 import type { CiCheck } from "./recorded-check.ts";
 import { differencesFrom, optionsOf, wordsOf } from "./recorded-check.ts";
-import { isCacheable, type Key, keyOf, type ResultCache } from "./result-cache.ts";
+import { isCacheable, keyOf, type ResultCache, type ResultKey } from "./result-cache.ts";
 import { inputOfError, notRun } from "./rows.ts";
 import { isRepeatable, isUntimed, NOTHING_FOUND, secondsOf } from "./simulation.ts";
 import type { CheckTypesOf } from "./type-checks.ts";
@@ -53,7 +53,7 @@ export interface CiOptions {
 export interface LookedUp {
   readonly check: CiCheck;
   /** Null if the spec cannot be bundled, or may read input that a key cannot cover. */
-  readonly key: Key | null;
+  readonly key: ResultKey | null;
   readonly isUnchanged: boolean;
   readonly known: ReportInput | null;
   readonly types: TypeCheck | undefined;
@@ -139,7 +139,7 @@ async function untimedRow(looked: LookedUp, options: CiOptions, secondsLeft: num
 }
 
 /** Returns null if the check has no key, or if its spec cannot be bundled. Running the check reports that error. */
-function currentKey(check: CiCheck): Promise<Key | null> {
+function currentKey(check: CiCheck): Promise<ResultKey | null> {
   return keyOf(check, process.cwd()).catch((error) =>
     error instanceof UserError ? null : Promise.reject(error),
   );

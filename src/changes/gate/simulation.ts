@@ -4,7 +4,7 @@
  */
 
 import { wrongOption } from "../../base/errors.ts";
-import type { Arguments } from "../../check/command-line/arguments.ts";
+import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { checkOptions, SIMULATED } from "../../check/options/options.ts";
 import { stopTraits } from "../../engine/stop.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
@@ -43,7 +43,7 @@ export interface WalkFlags {
   readonly effort: number;
 }
 
-export function walkFlagsOf({ values }: Arguments, checks: readonly CiCheck[]): WalkFlags {
+export function walkFlagsOf({ values }: CommandArguments, checks: readonly CiCheck[]): WalkFlags {
   const seed = values.get("seed")?.[0];
   const effort = values.get("effort")?.[0] ?? "1";
   if (!/^[1-9]\d{0,3}$/.test(effort))

@@ -7,13 +7,13 @@ import { groups } from "../../base/maps.ts";
 import { listed } from "../../base/text/layout.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { isTemporal } from "../../report/lasso.ts";
-import { type Declared, isLeftOut } from "../../report/run-info.ts";
+import { type DeclaredModel, isLeftOut } from "../../report/run-info.ts";
 import type { PropertyResult } from "../../search/result.ts";
 import { isTargeted, selectedAmong } from "../../spec/selection.ts";
 import type { CiRow } from "./gate-text.ts";
 import { NOTHING_FOUND } from "./simulation.ts";
 
-type Property = Declared["properties"][number];
+type Property = DeclaredModel["properties"][number];
 
 export interface Uncovered {
   /** The first check of the spec. */

@@ -2,7 +2,7 @@
 
 import { type ChangedLines, changedLines, leavesOut } from "./edit.ts";
 import type { PlacedMutant } from "./read-mutants.ts";
-import type { Counts, Searched } from "./search.ts";
+import type { MutantSearchResult, SearchedCounts } from "./search.ts";
 
 /**
  * `noticed`: the check fails or warns. `survived`: states or steps differ, but nothing fails. `same-counts`: states and
@@ -16,7 +16,7 @@ export interface TriedChange extends ChangedLines {
   readonly outcome: ChangeOutcome;
   /** The failure of the mutant: a property's name, `deadlock`, or the text of an error or warning. Null if it has none. */
   readonly noticedBy: string | null;
-  readonly states: Counts | null;
+  readonly states: SearchedCounts | null;
   /**
    * For a survivor, the index of an earlier survivor that makes it redundant; otherwise null. The earlier mutant either
    * removes the code that this mutant changes, or yields the same states and steps.
@@ -25,16 +25,16 @@ export interface TriedChange extends ChangedLines {
 }
 
 /** A mutant with the result of its search. `at` is its index among all mutants. */
-export interface Tried extends MutantOutcome {
+export interface TriedMutant extends MutantOutcome {
   readonly at: number;
   readonly placed: PlacedMutant;
   /** Null if the search ran out of time or memory. */
-  readonly searched: Searched | null;
+  readonly searched: MutantSearchResult | null;
 }
 
 type MutantOutcome = Pick<TriedChange, "outcome" | "noticedBy">;
 
-export function judge(searched: Searched | null, original: Searched): MutantOutcome {
+export function judge(searched: MutantSearchResult | null, original: MutantSearchResult): MutantOutcome {
   if (searched === null) return { outcome: "undecided", noticedBy: null };
   const noticedBy = noticedIn(searched, original);
   if (noticedBy !== null) return { outcome: "noticed", noticedBy };
@@ -44,8 +44,8 @@ export function judge(searched: Searched | null, original: Searched): MutantOutc
 
 /** Returns the failure, or the new warning, that reveals a mutant; null if there is neither. */
 function noticedIn(
-  { error, violated, properties, actions, isComplete }: Searched,
-  original: Searched,
+  { error, violated, properties, actions, isComplete }: MutantSearchResult,
+  original: MutantSearchResult,
 ): string | null {
   if (error !== null || violated !== null) return error ?? violated;
   if (!isComplete) return null;
@@ -65,12 +65,12 @@ function noticedIn(
  * Returns a fingerprint of the explored graph. It includes a hash of the content of states and steps, because a mutant
  * can change them and leave their counts equal.
  */
-function seenIn({ states, levels, actions, reached, steps }: Searched): string {
+function seenIn({ states, levels, actions, reached, steps }: MutantSearchResult): string {
   return JSON.stringify([states, levels, actions, reached, steps]);
 }
 
 /** Converts the results into the entries of the report. `tried` must be sorted by `at`. */
-export function changesOf(tried: readonly Tried[]): TriedChange[] {
+export function changesOf(tried: readonly TriedMutant[]): TriedChange[] {
   const changes: TriedChange[] = [];
   for (const one of tried) {
     const { placed, searched, outcome, noticedBy } = one;
@@ -94,7 +94,7 @@ export function changesOf(tried: readonly Tried[]): TriedChange[] {
  * Whether `one` makes `other` redundant. `one` must be an earlier mutant that survived. It must also either remove the
  * code that `other` changes, or yield the same state graph as `other`.
  */
-function subsumes(one: Tried, other: Tried): boolean {
+function subsumes(one: TriedMutant, other: TriedMutant): boolean {
   if (one.outcome !== "survived" || one.at >= other.at) return false;
   const { source, mutant } = one.placed;
   const isPart =

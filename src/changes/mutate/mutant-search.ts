@@ -4,7 +4,7 @@ import { interrupted } from "../../base/os/interrupt.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, CONTROL_WORDS } from "../../engine/store/memory.ts";
-import type { MutantSpec, Searched } from "./search.ts";
+import type { MutantSearchResult, MutantSpec } from "./search.ts";
 
 /** How long a search may take to return after it was asked to stop. */
 const END_MS = 2000;
@@ -22,7 +22,7 @@ export function mutantSearch(spec: MutantSpec) {
     mutant: number | null,
     audit: boolean,
     msMax: number | null,
-  ): Promise<Searched | null> {
+  ): Promise<MutantSearchResult | null> {
     const { thread, control } = await started();
     let timer: NodeJS.Timeout | undefined;
     const late = new Promise<null>((resolve) => {

@@ -6,11 +6,11 @@
  */
 
 import { parse } from "../../check/load/typescript-syntax.ts";
-import { isFunction, type Node, type NodeOf, partsOf } from "../../sanitizer/lint/syntax.ts";
+import { isFunction, type NodeOf, partsOf, type SyntaxNode } from "../../sanitizer/lint/syntax.ts";
 import { methodCallOf } from "../../spec/syntax-tree.ts";
 import type { Edit } from "./edit.ts";
 
-export type Operator =
+export type MutationOperator =
   /** Removes `if (...) return;`. */
   | "guard"
   /** Makes a condition always true or always false, or removes one operand of `&&` or `||`. */
@@ -27,7 +27,7 @@ export type Operator =
   | "update";
 
 export interface Mutant extends Edit {
-  readonly operator: Operator;
+  readonly operator: MutationOperator;
   /** An equivalent edit that reads better in the report, such as a removed statement instead of `if (false)`. */
   readonly shown?: Edit;
   readonly isStatement: boolean;
@@ -46,7 +46,7 @@ const UPDATES: ReadonlySet<string> = new Set(
 );
 
 /** Matches `next = next.record(...);`. Such a statement only writes history for properties, so it is not mutated. */
-function onlyRecords(statement: Node): boolean {
+function onlyRecords(statement: SyntaxNode): boolean {
   if (statement.type === "BlockStatement")
     return statement.body.length > 0 && statement.body.every(onlyRecords);
   if (statement.type !== "ExpressionStatement") return false;
@@ -54,7 +54,7 @@ function onlyRecords(statement: Node): boolean {
   return expression.type === "AssignmentExpression" && isRecording(expression.right);
 }
 
-function isRecording(node: Node): boolean {
+function isRecording(node: SyntaxNode): boolean {
   const call = methodCallOf(node);
   return call?.name === "record" && (call.object.type === "Identifier" || isRecording(call.object));
 }
@@ -76,7 +76,7 @@ class MutantFinder {
   readonly found: Mutant[] = [];
   readonly #source: string;
   /** The expression of the innermost enclosing expression statement. */
-  #enclosing: Node | null = null;
+  #enclosing: SyntaxNode | null = null;
   #surroundings: Pick<Mutant, "owner" | "isInAssertion"> = { owner: "" };
 
   constructor(source: string) {
@@ -84,7 +84,7 @@ class MutantFinder {
   }
 
   /** Finds the mutants in `node`. `isCovered`: the parent's mutants have the same effect as making `node` constant. */
-  visit(node: Node, isCovered = false): void {
+  visit(node: SyntaxNode, isCovered = false): void {
     const outer = this.#surroundings;
     const owner = ownerNameOf(node);
     if (isAssertion(node)) this.#surroundings = { ...outer, isInAssertion: true };
@@ -93,7 +93,7 @@ class MutantFinder {
     this.#surroundings = outer;
   }
 
-  #visitByType(node: Node, isCovered: boolean): void {
+  #visitByType(node: SyntaxNode, isCovered: boolean): void {
     switch (node.type) {
       case "IfStatement":
         return this.#visitIf(node);
@@ -234,7 +234,7 @@ class MutantFinder {
   }
 
   /** In an optional chain `a?.b(c).d(e)`, mutates only the arguments. Wrapping a link would break the short circuit. */
-  #visitOptional(node: Node): void {
+  #visitOptional(node: SyntaxNode): void {
     if (node.type === "CallExpression") {
       this.#visitOptional(node.callee);
       for (const one of node.arguments) this.visit(one);
@@ -242,7 +242,7 @@ class MutantFinder {
     else if (node.type !== "Identifier") for (const part of partsOf(node)) this.#visitOptional(part);
   }
 
-  #add(operator: Operator, { start, end }: Node, text: string, shown?: Edit): void {
+  #add(operator: MutationOperator, { start, end }: SyntaxNode, text: string, shown?: Edit): void {
     const isStatement = start === this.#enclosing?.start;
     // Skip an expression that is only the first part of a statement, such as `a` in `a && f();`. switched-source.ts
     // would put it in parentheses, and a line that starts with `(` could continue the previous line.
@@ -259,17 +259,17 @@ class MutantFinder {
   }
 
   /** Returns a call of `Math.max` or `Math.min` with one argument. A spread alone is no expression, so it keeps the call. */
-  #withOnly(callee: Node, kept: Node): string {
+  #withOnly(callee: SyntaxNode, kept: SyntaxNode): string {
     const text = this.#textOf(kept);
     return kept.type === "SpreadElement" ? `${this.#textOf(callee)}(${text})` : text;
   }
 
-  #addCondition(node: Node): void {
+  #addCondition(node: SyntaxNode): void {
     for (const text of ["true", "false"]) this.#add("condition", node, text);
   }
 
   /** Adds one mutant for each field, which removes the field and its comma. */
-  #addFields(node: Node): void {
+  #addFields(node: SyntaxNode): void {
     if (node.type !== "ObjectExpression" || node.properties.length < 2) return;
     const { properties } = node;
     for (const [at, { start, end }] of properties.entries()) {
@@ -281,7 +281,7 @@ class MutantFinder {
   }
 
   /** Flattens `a && b && c` into its three operands. A parenthesized operand is not flattened. */
-  #operandsOf(node: NodeOf<"LogicalExpression">): Node[] {
+  #operandsOf(node: NodeOf<"LogicalExpression">): SyntaxNode[] {
     const { left, operator, right } = node;
     const isSame = left.type === "LogicalExpression" && left.operator === operator;
     const isChain = isSame && this.#withParentheses(left).start === left.start;
@@ -289,12 +289,12 @@ class MutantFinder {
   }
 
   /** Returns the source of an expression including its parentheses, so that it can be embedded in another. */
-  #textOf(node: Node): string {
+  #textOf(node: SyntaxNode): string {
     const { start, end } = this.#withParentheses(node);
     return this.#source.slice(start, end);
   }
 
-  #withParentheses({ start, end }: Node): Pick<Edit, "start" | "end"> {
+  #withParentheses({ start, end }: SyntaxNode): Pick<Edit, "start" | "end"> {
     for (;;) {
       const before = /\(\s*$/.exec(this.#source.slice(Math.max(0, start - 200), start));
       const after = /^\s*\)/.exec(this.#source.slice(end, end + 200));
@@ -305,12 +305,12 @@ class MutantFinder {
   }
 }
 
-function isAssertion(node: Node): boolean {
+function isAssertion(node: SyntaxNode): boolean {
   return node.type === "CallExpression" && node.callee.type === "Identifier" && node.callee.name === "assert";
 }
 
 /** Returns the name of a function, or of a declaration such as `m.action("Timeout", ...)`; null for other nodes. */
-function ownerNameOf(node: Node): string | null {
+function ownerNameOf(node: SyntaxNode): string | null {
   if (node.type === "FunctionDeclaration") return node.id?.name ?? null;
   if (node.type === "VariableDeclarator")
     return node.id.type === "Identifier" && node.init && isFunction(node.init) ? node.id.name : null;
@@ -320,13 +320,13 @@ function ownerNameOf(node: Node): string | null {
 }
 
 /** Whether a statement ends in `return`, `throw`, `continue` or `break`. */
-function leaves(node: Node): boolean {
+function leaves(node: SyntaxNode): boolean {
   if (node.type === "BlockStatement") return node.body.length > 0 && leaves(node.body.at(-1)!);
   return /^(?:Return|Throw|Continue|Break)Statement$/.test(node.type);
 }
 
 /** Guesses from syntax and names whether an expression is boolean. */
-function isBoolean(node: Node): boolean {
+function isBoolean(node: SyntaxNode): boolean {
   switch (node.type) {
     case "BinaryExpression":
       return COMPARISONS.has(node.operator);
@@ -347,6 +347,6 @@ function isBoolean(node: Node): boolean {
   }
 }
 
-function isText(node: Node): boolean {
+function isText(node: SyntaxNode): boolean {
   return node.type === "TemplateLiteral" || (node.type === "Literal" && typeof node.value === "string");
 }

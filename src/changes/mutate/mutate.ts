@@ -11,10 +11,10 @@ import { bundleData } from "../../check/load/bundle.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
-import { changesOf, countOf, judge, type Tried, type TriedChange } from "./judge.ts";
+import { changesOf, countOf, judge, type TriedChange, type TriedMutant } from "./judge.ts";
 import { type MutantSearch, mutantSearch } from "./mutant-search.ts";
 import type { Mutants } from "./read-mutants.ts";
-import type { Searched } from "./search.ts";
+import type { MutantSearchResult } from "./search.ts";
 import { EXECUTED } from "./switched-source.ts";
 
 /** A mutant's search is abandoned when it exceeds these multiples of the original spec's states or time. */
@@ -72,7 +72,7 @@ export async function mutate(
     mutantCount: all.length,
   };
   const searches = Array.from({ length: options.search.workers }, () => mutantSearch(spec));
-  const tried: Tried[] = [];
+  const tried: TriedMutant[] = [];
   let wanted: readonly number[] = [];
   let notRun = 0;
   try {
@@ -116,7 +116,10 @@ export async function mutate(
   };
 }
 
-async function unchanged(thread: MutantSearch, { file, states }: FinishedRun["report"]): Promise<Searched> {
+async function unchanged(
+  thread: MutantSearch,
+  { file, states }: FinishedRun["report"],
+): Promise<MutantSearchResult> {
   const searched = (await thread.search(null, false, null))!;
   const { generated, distinct, depth } = searched.states;
   if (generated !== states.generated || distinct !== states.distinct || depth !== states.depth)
@@ -130,9 +133,9 @@ async function unchanged(thread: MutantSearch, { file, states }: FinishedRun["re
 async function searchWith(
   mutant: number,
   thread: MutantSearch,
-  original: Searched,
+  original: MutantSearchResult,
   msMax: number,
-): Promise<Searched | null> {
+): Promise<MutantSearchResult | null> {
   const searched = await thread.search(mutant, false, msMax);
   const isOpen = searched?.isComplete === true && judge(searched, original).outcome !== "noticed";
   return isOpen ? thread.search(mutant, true, 4 * msMax) : searched;

@@ -14,7 +14,7 @@ import type { SearchOptions } from "../../search/options.ts";
 import { reserve } from "../../search/reserve.ts";
 import type { StateCounts } from "../../search/result.ts";
 import { type AttemptSetup, searchHere } from "../../search/search-here.ts";
-import { memoryNeeds, type Outcomes, wipeMemory } from "../../search/worker.ts";
+import { memoryNeeds, type SearchData, wipeMemory } from "../../search/worker.ts";
 import { EvaluationError, messageOf, RuleError, SpecError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
@@ -30,10 +30,11 @@ export interface MutantSpec {
   readonly mutantCount: number;
 }
 
-export type Counts = Pick<StateCounts, "generated" | "distinct" | "depth">;
+export type SearchedCounts = Pick<StateCounts, "generated" | "distinct" | "depth">;
 
-export interface Searched extends Pick<Outcomes, "levels" | "actions" | "properties" | "reached"> {
-  readonly states: Counts;
+export interface MutantSearchResult
+  extends Pick<SearchData, "levels" | "actions" | "properties" | "reached"> {
+  readonly states: SearchedCounts;
   /** The StepsHash of all steps. */
   readonly steps: string;
   /** The failure with the shortest trace: the name of a property or action, or "deadlock". Null if nothing failed. */
@@ -70,7 +71,7 @@ export function placesRun(): Uint8Array {
 }
 
 /** Searches with a mutant, or with the original spec if `mutant` is null. */
-export function search(mutant: number | null, audit: boolean): Searched {
+export function search(mutant: number | null, audit: boolean): MutantSearchResult {
   let steps = new StepsHash();
   const attempt = (): AttemptSetup => {
     const model = spec.instantiate(setup.parameters);
@@ -103,7 +104,7 @@ export function search(mutant: number | null, audit: boolean): Searched {
   }
 }
 
-const CUT_SHORT: Searched = {
+const CUT_SHORT: MutantSearchResult = {
   states: { generated: 0, distinct: 0, depth: 0 },
   levels: [],
   actions: {},

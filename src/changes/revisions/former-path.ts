@@ -2,7 +2,7 @@
 import { join, posix } from "node:path";
 import { removeDirectory, temporaryDirectory } from "../../base/os/temporary-directory.ts";
 import { git, gitOutput } from "./git.ts";
-import { type Entry, entriesOfIndex, entriesOfTree, entryAt, recordsOf, SUBMODULE } from "./repository.ts";
+import { entriesOfIndex, entriesOfTree, entryAt, type GitEntry, recordsOf, SUBMODULE } from "./repository.ts";
 
 /**
  * Returns null if the file is new. A moved file was one of the deleted files, which the first of these tests selects:
@@ -76,7 +76,7 @@ function withSameNeighbours(
 }
 
 /** Returns the hash and the relative path of each file in the folder of `file`, and below it. */
-function filesBeside(file: string, entries: readonly Entry[]): string[] {
+function filesBeside(file: string, entries: readonly GitEntry[]): string[] {
   const folder = file.slice(0, -posix.basename(file).length);
   return entries.flatMap(({ name, hash }) =>
     name.startsWith(folder) ? `${hash} ${name.slice(folder.length)}` : [],

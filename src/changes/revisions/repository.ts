@@ -8,7 +8,7 @@ export const SYMLINK = "120000";
 export const SUBMODULE = "160000";
 
 /** A file, link or submodule that git tracks. */
-export interface Entry {
+export interface GitEntry {
   readonly mode: string;
   /** The hash of its content, or of the submodule's commit. */
   readonly hash: string;
@@ -21,14 +21,14 @@ export function recordsOf(output: string): string[] {
 }
 
 /** Parses the output of `git ls-tree -z`. */
-export function entriesOfTree(listing: string): Entry[] {
+export function entriesOfTree(listing: string): GitEntry[] {
   return recordsOf(listing).map((record) => {
     const [, mode, hash, name] = /^(\d+) \w+ (\w+)\t(.*)$/s.exec(record)!;
     return { mode, hash, name };
   });
 }
 
-export interface IndexEntry extends Entry {
+export interface IndexEntry extends GitEntry {
   /** Whether a sparse checkout leaves it out of the working tree. */
   readonly isSkipped: boolean;
 }
@@ -52,7 +52,7 @@ export interface WorkingTree {
 
 export function workingTreeAt(top: string): WorkingTree {
   const entries = entriesOfIndex(top);
-  const pathOf = ({ name }: Entry): string => join(top, name);
+  const pathOf = ({ name }: GitEntry): string => join(top, name);
   const submodules = entries
     .filter((entry) => entry.mode === SUBMODULE && existsSync(join(pathOf(entry), ".git")))
     .map((entry) => workingTreeAt(pathOf(entry)));

@@ -16,14 +16,21 @@ import { displayPath, pathInside } from "../../base/os/paths.ts";
 import { shellWord } from "../../base/os/shell.ts";
 import { FULL_HISTORY, git, gitOutput } from "./git.ts";
 import { isFile, type Mirror } from "./mirror.ts";
-import { type Entry, entriesOfTree, recordsOf, SUBMODULE, SYMLINK, type WorkingTree } from "./repository.ts";
+import {
+  entriesOfTree,
+  type GitEntry,
+  recordsOf,
+  SUBMODULE,
+  SYMLINK,
+  type WorkingTree,
+} from "./repository.ts";
 
 const PLACEHOLDER = ") dscheck has not read this file from git\n";
 
 /** Runs git in one repository, with a temporary index. */
 type Git = (words: readonly string[], input?: string) => string;
 
-interface TrackedFile extends Entry {
+interface TrackedFile extends GitEntry {
   readonly path: string;
   readonly git: Git;
   /** The working tree of its repository. */
@@ -92,7 +99,7 @@ export class TrackedFiles {
     const local = files.filter(({ hash }) => !remote.has(hash));
     addToIndex(local, git);
     const filtered = filteredAmong(local, git);
-    const isDeferred = ({ hash, name }: Entry): boolean => remote.has(hash) || filtered.has(name);
+    const isDeferred = ({ hash, name }: GitEntry): boolean => remote.has(hash) || filtered.has(name);
     const ready = files.filter((file) => !isDeferred(file));
     checkOut(ready, git);
     for (const file of files) {
@@ -104,7 +111,7 @@ export class TrackedFiles {
       if (entry.mode === SUBMODULE) this.#writeSubmodule(entry, folder, repository);
   }
 
-  #writeSubmodule({ name, hash }: Entry, folder: string, parent: string): void {
+  #writeSubmodule({ name, hash }: GitEntry, folder: string, parent: string): void {
     const path = join(folder, name);
     const { top } = this.#tree;
     const checkedOut = git(["rev-parse", "--resolve-git-dir", join(path, ".git")], top);
@@ -214,28 +221,28 @@ function unmodifiedFiles(folder: string): Map<string, string> {
   return orElse(read, new Map());
 }
 
-function addToIndex(files: readonly Entry[], git: Git): void {
+function addToIndex(files: readonly GitEntry[], git: Git): void {
   const records = files.map(({ mode, hash, name }) => `${mode} ${hash}\t${name}\0`);
   git(["update-index", "-z", "--index-info"], records.join(""));
 }
 
-function checkOut(files: readonly Entry[], git: Git): void {
+function checkOut(files: readonly GitEntry[], git: Git): void {
   git(["checkout-index", "--force", "-z", "--stdin"], namesOf(files));
 }
 
-function namesOf(files: readonly Entry[]): string {
+function namesOf(files: readonly GitEntry[]): string {
   return files.map(({ name }) => `${name}\0`).join("");
 }
 
 /** Returns the names of the files that have the attribute `filter`. */
-function filteredAmong(files: readonly Entry[], git: Git): Set<string> {
+function filteredAmong(files: readonly GitEntry[], git: Git): Set<string> {
   // Each file has three records: its name, the attribute, and the value.
   const records = recordsOf(git(["check-attr", "--cached", "-z", "--stdin", "filter"], namesOf(files)));
   return new Set(records.filter((_, at) => at % 3 === 0 && !/^un(specified|set)$/.test(records[at + 2])));
 }
 
 /** In a partial clone, git would otherwise connect to the remote once for each file. */
-function fetchTogether(files: readonly Entry[], git: Git): void {
+function fetchTogether(files: readonly GitEntry[], git: Git): void {
   const remote = /^remote\.(.+)\.promisor=true$/m.exec(git(["config", "--list"]))?.[1];
   if (remote === undefined) return;
   const options = ["--no-tags", "--no-write-fetch-head", "--recurse-submodules=no", "--filter=blob:none"];

@@ -4,9 +4,9 @@ import { extname } from "node:path";
 import { shellCommand } from "../../base/os/shell.ts";
 import type { Violation } from "../../engine/step/trace.ts";
 import type { RunInfo } from "../../report/run-info.ts";
-import type { ParameterValues } from "../../search/bounds/declare.ts";
+import type { ParameterAssignment } from "../../search/bounds/declare.ts";
 import type { SearchResult } from "../../search/result.ts";
-import { type Values, versionName } from "../compare/repair.ts";
+import { versionName } from "../compare/repair.ts";
 import { withValues } from "../options/changes.ts";
 import type { GivenParameter } from "../options/option-table.ts";
 import { optionWords, parameterWords } from "../options/option-words.ts";
@@ -24,7 +24,7 @@ export interface DiffCommand {
 export async function diffCommand(
   trials: Trials,
   { violations, simulation, ignoreOff = [] }: SearchResult,
-  preferred: ParameterValues,
+  preferred: ParameterAssignment,
 ): Promise<DiffCommand | null> {
   const { run, options } = trials.check;
   const [failure] = violations;
@@ -55,7 +55,10 @@ function suitsDiff({ declared, files }: RunInfo, { command }: CheckedOptions): b
 }
 
 /** A spec may have several switches. The comparison has named the one whose version takes another step. */
-function repairOf({ comparison }: Violation, repairs: readonly Values[]): Values | undefined {
+function repairOf(
+  { comparison }: Violation,
+  repairs: readonly ParameterAssignment[],
+): ParameterAssignment | undefined {
   if (comparison !== undefined && "sharedWith" in comparison) return undefined;
   const named = comparison !== undefined && "version" in comparison ? comparison.version : null;
   return repairs.find((one) => versionName(one) === named) ?? repairs.at(0);
@@ -68,7 +71,7 @@ function parametersOf(run: RunInfo, { parameters }: CheckedOptions): GivenParame
 }
 
 /** Gives each switch of the repair a value for each version. */
-function withSides(parameters: readonly GivenParameter[], repair: Values): GivenParameter[] {
+function withSides(parameters: readonly GivenParameter[], repair: ParameterAssignment): GivenParameter[] {
   const old = parameters.map((one) =>
     Object.hasOwn(repair, one.name) ? { ...one, name: `old:${one.name}` } : one,
   );

@@ -6,7 +6,7 @@ import type { NextCommands, RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";
 import { wordsFor } from "../options/check-words.ts";
-import type { Mode, ModelKind } from "../options/combinations/features.ts";
+import type { ModelKind, RunMode } from "../options/combinations/features.ts";
 import { accepts } from "../options/combinations/refuse.ts";
 import { optionWords } from "../options/option-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
@@ -34,7 +34,7 @@ export function nextCommands(
   if (options.command !== undefined || options.search.checkpoint?.isOptional)
     return { longer: null, simulate: null };
   const kinds = kindsOf(run, result, readsFiles);
-  const isOpenTo = (mode: Mode): boolean => kinds.every((kind) => accepts(mode, kind));
+  const isOpenTo = (mode: RunMode): boolean => kinds.every((kind) => accepts(mode, kind));
   const canSave = isOpenTo("checkpoint");
   // A search of sets has no checkpoint, and no levels that could show whether more time would help.
   const mayEnd = needs === "time" && run.unlimitedRounds === undefined && sets === undefined;

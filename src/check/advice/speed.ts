@@ -3,7 +3,7 @@
 import { documentPath } from "../../base/os/documents.ts";
 import { listed } from "../../base/text/layout.ts";
 import { stopTraits } from "../../engine/stop.ts";
-import type { Advice, Declared, Need, RunInfo } from "../../report/run-info.ts";
+import type { Advice, DeclaredModel, Need, RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
 
 /** A search of this many distinct states gets advice on `m.ignore`, even if it reached no limit. */
@@ -74,12 +74,12 @@ export function sizeAdvice({ declared }: RunInfo, result: SearchResult): Advice[
 }
 
 /** Names the code that has slowed the search down. Only an edit helps, so there is no command. */
-export function speedAdvice(result: SearchResult, variables: Declared["variables"] = []): Advice[] {
+export function speedAdvice(result: SearchResult, variables: DeclaredModel["variables"] = []): Advice[] {
   const path = documentPath("guides/RECIPES.md");
   return whySlow(result, path, variables).map((reason) => ({ reason, commands: [], path }));
 }
 
-function whySlow(result: SearchResult, recipes: string, variables: Declared["variables"]): string[] {
+function whySlow(result: SearchResult, recipes: string, variables: DeclaredModel["variables"]): string[] {
   const { whyWhole, failure, slowVariables = [], crowdedVariables = [], wholeReaders = [] } = result;
   if (whyWhole?.kind === "internal")
     return [
@@ -108,7 +108,7 @@ function whySlow(result: SearchResult, recipes: string, variables: Declared["var
 }
 
 /** Recommends only the kinds of variable that the spec lacks, and only in place of a cell. */
-function storageRemedy(slow: readonly string[], variables: Declared["variables"]): string {
+function storageRemedy(slow: readonly string[], variables: DeclaredModel["variables"]): string {
   if (!variables.some(({ name, role }) => role === "cell" && slow.includes(name)))
     return "Reset each field when its value no longer matters, or lower the bounds";
   const roles = variables.map(({ role }) => role);

@@ -5,7 +5,7 @@
 
 import { shellCommand } from "../../base/os/shell.ts";
 import { listed } from "../../base/text/layout.ts";
-import type { Objection, Reason } from "../../engine/objections/objection.ts";
+import type { Objection, ObjectionReason } from "../../engine/objections/objection.ts";
 import type { Advice, RunInfo } from "../../report/run-info.ts";
 import { resultOfAttempt } from "../../search/attempt/outcome.ts";
 import type { Obstacles, SearchResult } from "../../search/result.ts";
@@ -77,7 +77,7 @@ async function tryAdvice(trials: Trials, result: SearchResult, { properties, red
 }
 
 /** After these objections, the plan gives up the rounds or the sets. */
-const AGAINST_ROUNDS: readonly Reason[] = [
+const AGAINST_ROUNDS: readonly ObjectionReason[] = [
   "breaks-rounds",
   "stale-effect",
   "unfit-model",

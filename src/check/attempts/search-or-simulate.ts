@@ -17,7 +17,7 @@ import { UNLIMITED_ROUNDS } from "../options/implied-reduce.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { isTla } from "../options/tla-files.ts";
 import { type SpecToCheck, unloadedSpec } from "../prepare/unloaded-spec.ts";
-import type { Simulated } from "../simulate/result.ts";
+import type { FinishedSimulation } from "../simulate/result.ts";
 import type { Search, SimulationHooks } from "../simulate/state.ts";
 import type { FailureProgress } from "./failure-progress.ts";
 import { withRefusal } from "./false-ignore.ts";
@@ -38,7 +38,7 @@ export interface Surroundings {
   readonly advising: (hooks: SearchHooks, options: CheckedOptions) => SearchHooks;
 }
 
-export interface ModelSearched extends Simulated {
+export interface ModelSearched extends FinishedSimulation {
   /** The plan of the last attempt, and its objection. */
   readonly plan: Plan;
   readonly objection: Objection | null;

@@ -162,7 +162,7 @@ export const OPTIONS: Readonly<Record<string, Flag>> = {
   version: { of: COMMANDS, help: "print the version" },
 };
 
-export interface Arguments {
+export interface CommandArguments {
   readonly command: Command;
   /** The first positional argument. Null if the command takes no argument or a list, or with --help or --version. */
   readonly spec: string | null;
@@ -177,7 +177,7 @@ export interface Arguments {
 }
 
 /** Parses and validates a command line. Throws a UserError if it is wrong. */
-export function parseArguments(words: readonly string[]): Arguments {
+export function parseArguments(words: readonly string[]): CommandArguments {
   if (words[0] === "help") return parseArguments([...words.slice(1), "--help"]);
   const names = Object.keys(OPTIONS);
   refuseSingleDash(words);

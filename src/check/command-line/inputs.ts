@@ -8,10 +8,13 @@ import { bundledFiles } from "../load/bundle-spec.ts";
 import { packageFolderOf } from "../load/package-folders.ts";
 import { isScript, specPath } from "../load/spec-path.ts";
 import { FILE_FIELDS, isTla, type TlaFiles } from "../options/tla-files.ts";
-import type { Arguments } from "./arguments.ts";
+import type { CommandArguments } from "./arguments.ts";
 
 /** Returns the files that the command line names, and those that its specs and maps need. Some may not exist. */
-export async function inputsOf({ specs, values }: Pick<Arguments, "specs" | "values">): Promise<string[]> {
+export async function inputsOf({
+  specs,
+  values,
+}: Pick<CommandArguments, "specs" | "values">): Promise<string[]> {
   const [config] = values.get("config") ?? [];
   const files = { ...(config && { config }), library: values.get("library") ?? [] };
   const named = [...specs, ...FILE_FIELDS.flatMap((name) => values.get(name) ?? [])];

@@ -6,7 +6,7 @@ import { type Output, obstacleTo, refusalOf, writeOutput } from "../../base/file
 import { displayPath } from "../../base/os/paths.ts";
 import { reading } from "../../base/os/stat.ts";
 import { withSuffix } from "../../report/formats/file-suffix.ts";
-import type { Arguments } from "./arguments.ts";
+import type { CommandArguments } from "./arguments.ts";
 import { namesIn } from "./files.ts";
 import { warn } from "./terminal.ts";
 
@@ -37,7 +37,7 @@ export function numberedFiles(file: string, prefix: "" | "walk-"): string[] {
 
 /** Returns the command's inputs, or none if no file of `outputs` exists. Finding them takes a run of the compiler. */
 export async function inputsAtRisk(
-  given: Pick<Arguments, "specs" | "values">,
+  given: Pick<CommandArguments, "specs" | "values">,
   outputs: readonly string[],
 ): Promise<string[]> {
   return outputs.some(existsSync) ? (await import("./inputs.ts")).inputsOf(given) : [];

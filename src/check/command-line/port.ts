@@ -1,8 +1,8 @@
 import { wrongOption } from "../../base/errors.ts";
-import type { Arguments } from "./arguments.ts";
+import type { CommandArguments } from "./arguments.ts";
 
 /** Returns the value of `--port`. 0 means any free port. */
-export function portOf({ values }: Arguments, defaultPort: number): number {
+export function portOf({ values }: CommandArguments, defaultPort: number): number {
   const text = values.get("port")?.[0] ?? String(defaultPort);
   if (!/^\d{1,5}$/.test(text) || Number(text) > 65_535)
     throw wrongOption(

@@ -14,7 +14,7 @@ import type { RunInfo } from "../../report/run-info.ts";
 import type { SourceRoot } from "../../report/source-root.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { pathOfRead } from "../load/data-files.ts";
-import type { Arguments } from "./arguments.ts";
+import type { CommandArguments } from "./arguments.ts";
 import { attempt } from "./files.ts";
 import { expectWritable, inputsAtRisk, numberedFiles, outputOf, saveOutput } from "./output-files.ts";
 import { warn } from "./terminal.ts";
@@ -33,7 +33,7 @@ const STANDARD_OUTPUT = "-";
 const WALK_KINDS = ["itf", "script"];
 
 /** Parses the --report options. Rejects an unusable path now, not after hours of search. */
-export async function reportTargets(given: Arguments): Promise<Target[]> {
+export async function reportTargets(given: CommandArguments): Promise<Target[]> {
   const { values } = given;
   const { REPORT_KINDS } = await import("../../report/formats/kinds.ts");
   const kinds = Object.keys(REPORT_KINDS);
@@ -82,7 +82,7 @@ export function expectKinds(targets: readonly Target[], kinds: readonly string[]
       );
 }
 
-function standardOutput(kind: string, of: "run" | "trace", values: Arguments["values"]): Target {
+function standardOutput(kind: string, of: "run" | "trace", values: CommandArguments["values"]): Target {
   if (of === "trace")
     throw wrongOption(
       `--report ${kind}=-: ${kind} writes one file for each counterexample, so it cannot use standard output; give a file name`,

@@ -1,13 +1,14 @@
 /** The thread program that loads the correct version of a spec, and replays counterexamples on it. */
 
-import type { Comparison } from "../../engine/step/trace.ts";
+import type { TraceComparison } from "../../engine/step/trace.ts";
 import type { RunInfo } from "../../report/run-info.ts";
+import type { ParameterAssignment } from "../../search/bounds/declare.ts";
 import { type BundleFile, openBundle } from "../load/bundle.ts";
 import { type LoadedFile, loadSpec, openSpec } from "../load/load-spec.ts";
 import { checkOptions, type RawOptions } from "../options/options.ts";
 import { givenParameters } from "../options/options-for-spec.ts";
 import { firstDifference, hasSameShortcuts } from "./first-difference.ts";
-import { repairsOf, type Values, versionName } from "./repair.ts";
+import { repairsOf, versionName } from "./repair.ts";
 import { type Counterexample, sameFailureWith } from "./same-failure.ts";
 
 /**
@@ -16,7 +17,7 @@ import { type Counterexample, sameFailureWith } from "./same-failure.ts";
  * `varied` names the parameters that `--vary` chose for the trace. The other file gets the same values for them.
  */
 export type CorrectVersion =
-  | { readonly bundle?: BundleFile; readonly holding: readonly Values[] }
+  | { readonly bundle?: BundleFile; readonly holding: readonly ParameterAssignment[] }
   | {
       readonly name: string;
       readonly path: string;
@@ -28,16 +29,16 @@ export type CorrectVersion =
 interface LoadedVersion {
   readonly name: string;
   readonly loaded: LoadedFile;
-  readonly values: Values;
+  readonly values: ParameterAssignment;
   /** The parameters in which this version differs from the failing one. Absent for another file. */
-  readonly switches?: Values;
+  readonly switches?: ParameterAssignment;
 }
 
 export async function compare(
   correct: CorrectVersion,
   run: RunInfo,
   failures: readonly Counterexample[],
-): Promise<(Comparison | null)[]> {
+): Promise<(TraceComparison | null)[]> {
   const versions = await load(correct, run);
   const found = firstDifferences(correct, versions, run, failures);
   if ("path" in correct || run.parameters.changed !== true) return found;
@@ -46,11 +47,11 @@ export async function compare(
 
 /** Replaces a step that the variant has changed, if the failure does not need the variant. */
 function withoutFalseBlame(
-  found: Comparison | null,
+  found: TraceComparison | null,
   loaded: LoadedFile,
   run: RunInfo,
   failure: Counterexample,
-): Comparison | null {
+): TraceComparison | null {
   const unchanged = { changed: false };
   const changes = sameFailureWith(unchanged, loaded, run, failure);
   if (changes === null) return found;
@@ -67,8 +68,8 @@ function firstDifferences(
   versions: readonly LoadedVersion[],
   run: RunInfo,
   failures: readonly Counterexample[],
-): (Comparison | null)[] {
-  const found: (Comparison | null)[] = failures.map(() => null);
+): (TraceComparison | null)[] {
+  const found: (TraceComparison | null)[] = failures.map(() => null);
   for (const version of versions) {
     const { name, loaded, values } = version;
     if (!found.includes(null)) break;

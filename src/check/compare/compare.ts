@@ -6,9 +6,9 @@
 
 import { EXIT } from "../../base/errors.ts";
 import type {
-  Comparison,
   EffectDifference,
   StepChange,
+  TraceComparison,
   TraceStep,
   Violation,
 } from "../../engine/step/trace.ts";
@@ -42,7 +42,7 @@ export async function withComparison(
 }
 
 /** Whether a comparison names a step that is no cause of the failure, and differs in no needed value. */
-function isInnocent(comparison: Comparison | null, { trace, reads, causes = [] }: Violation): boolean {
+function isInnocent(comparison: TraceComparison | null, { trace, reads, causes = [] }: Violation): boolean {
   if (comparison === null || !("step" in comparison)) return false;
   // A step that omits a write is no cause.
   if (comparison.omitsNeededWrite) return false;
@@ -62,12 +62,12 @@ async function compareInThread(
   violations: readonly Violation[],
   correct: CorrectVersion,
   signal?: AbortSignal,
-): Promise<(Comparison | null)[]> {
+): Promise<(TraceComparison | null)[]> {
   const thread = new SpecThread<typeof import("./compare-thread.ts")>(
     new URL("./compare-thread.js", import.meta.url),
   );
   let timer: NodeJS.Timeout | undefined;
-  const timeUp = new Promise<Comparison[]>((resolve) => {
+  const timeUp = new Promise<TraceComparison[]>((resolve) => {
     const failures = violations.map(() => ({ failure: `it took more than ${SECONDS_MAX} s` }));
     timer = setTimeout(resolve, SECONDS_MAX * 1000, failures);
   });
@@ -82,13 +82,13 @@ async function compareInThread(
 }
 
 /** Returns null after an interrupt, and for a mistake or refusal of the other version: it then cannot be compared. */
-function failureOf(error: unknown): Comparison | null {
+function failureOf(error: unknown): TraceComparison | null {
   const { code, message } = errorData(error);
   if (code === EXIT.internal) return { failure: `${message}. This is a bug in dscheck; please report it` };
   return code === EXIT.system ? { failure: message } : null;
 }
 
-function explained(violation: Violation, comparison: Comparison | null): Violation {
+function explained(violation: Violation, comparison: TraceComparison | null): Violation {
   if (comparison === null) return violation;
   if (!("step" in comparison)) return { ...violation, comparison };
   const { step, effects } = comparison;

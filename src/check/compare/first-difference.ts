@@ -15,7 +15,13 @@ import { messagesFor } from "../../engine/evaluation/instances.ts";
 import { droppedFrom, type IgnoringLink, ignoringLinks } from "../../engine/ignore/ignored.ts";
 import { shownAt } from "../../engine/step/evaluate.ts";
 import { actionText, argumentsOf, messageToItf } from "../../engine/step/step-text.ts";
-import { type Expansion, type Parts, readerOf, Stepper, type Successor } from "../../engine/step/stepper.ts";
+import {
+  type Parts,
+  readerOf,
+  type StateExpansion,
+  Stepper,
+  type Successor,
+} from "../../engine/step/stepper.ts";
 import type {
   EffectDifference,
   FirstDifference,
@@ -26,7 +32,13 @@ import type {
 import { messagesOf } from "../../engine/step/trace-step.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { inFlight, type Omission, omissionsIn, type Traffic, trafficDifferences } from "./message-effects.ts";
+import {
+  inFlight,
+  type Omission,
+  omissionsIn,
+  type StepTraffic,
+  trafficDifferences,
+} from "./message-effects.ts";
 import { instancesOf, obstacleOf, readsOf } from "./obstacle.ts";
 import { agree, agreeAsMessages, isOmittedWrite, overlap, valueDifferences } from "./step-effects.ts";
 
@@ -185,12 +197,12 @@ function successorsLike(stepper: Stepper, states: readonly Parts[], step: TraceS
     // The text of a step has all its arguments, except a message.
     (instance.action.receive === null || agree(argumentsOf(instance, argument), step.arguments));
   const successors = expansions.flatMap((expansion) => expansion.successors.filter(isLike));
-  const isPrevented = ({ errors, refused, cut }: Expansion): boolean =>
+  const isPrevented = ({ errors, refused, cut }: StateExpansion): boolean =>
     errors.some(({ text }) => text === step.action) || refused.some(isLike) || (cut && step.fault);
   return successors.length === 0 && expansions.some(isPrevented) ? null : successors;
 }
 
-export function expansionsOf(stepper: Stepper, parts: Parts, step: TraceStep): Expansion[] {
+export function expansionsOf(stepper: Stepper, parts: Parts, step: TraceStep): StateExpansion[] {
   return instancesOf(stepper, step).flatMap((instance) =>
     messagesFor(instance, readerOf(parts)).map((message) => stepper.expandBy(instance, message, parts)),
   );
@@ -199,13 +211,13 @@ export function expansionsOf(stepper: Stepper, parts: Parts, step: TraceStep): E
 function outcomeOf(replay: Replay, made: Successor, before: ItfState, step: TraceStep): Outcome {
   const { parts, dropped } = withoutIgnored(replay, made.parts, step.state);
   const state = replay.stepper.stateOf(parts);
-  const actual: Traffic = {
+  const actual: StepTraffic = {
     before: inFlight(before, replay.networks),
     after: inFlight(step.state, replay.networks),
     sent: step.sent,
     ignored: step.discardsItself ? [] : step.discarded,
   };
-  const correct: Traffic = {
+  const correct: StepTraffic = {
     before: inFlight(replay.stepper.stateOf(made.from), replay.networks),
     after: inFlight(state, replay.networks),
     sent: messagesOf(made).sent,

@@ -9,7 +9,7 @@ import { copiesIn, listItems, mapEntries, nodeName, recordFields } from "../../r
 import { agreeAsMessages, messageDifferences } from "./step-effects.ts";
 
 /** The messages of one step in one version. */
-export interface Traffic {
+export interface StepTraffic {
   /** The messages in flight before the step, and after it. */
   readonly before: readonly TraceMessage[];
   readonly after: readonly TraceMessage[];
@@ -37,8 +37,8 @@ export function inFlight(state: ItfState, networks: readonly string[]): TraceMes
 
 /** `channels` names the FIFO networks. */
 export function trafficDifferences(
-  actual: Traffic,
-  correct: Traffic,
+  actual: StepTraffic,
+  correct: StepTraffic,
   channels: readonly string[],
 ): EffectDifference[] {
   // A trace omits a message that its receiver ignores at once.
@@ -56,8 +56,8 @@ export function trafficDifferences(
 
 /** Returns the first pair of messages that the versions send on one link in opposite orders. */
 function orderDifferences(
-  actual: Traffic,
-  correct: Traffic,
+  actual: StepTraffic,
+  correct: StepTraffic,
   channels: readonly string[],
 ): EffectDifference[] {
   for (const { network, from, to } of actual.sent.filter((one) => channels.includes(one.network))) {
@@ -74,16 +74,16 @@ function orderDifferences(
 }
 
 /** Returns the messages that the action of one version removes, and that stay in flight in the other version. */
-function removedOnlyBy(one: Traffic, other: Traffic): TraceMessage[] {
+function removedOnlyBy(one: StepTraffic, other: StepTraffic): TraceMessage[] {
   const kept = without(other.after, one.after);
   return without(removedBy(one), removedBy(other)).filter((message) => isAmong(message, kept));
 }
 
-function removedBy({ before, sent, after, ignored }: Traffic): TraceMessage[] {
+function removedBy({ before, sent, after, ignored }: StepTraffic): TraceMessage[] {
   return without([...before, ...sent], [...after, ...ignored]);
 }
 
-export function omissionsIn(actual: Traffic, correct: Traffic): Omission[] {
+export function omissionsIn(actual: StepTraffic, correct: StepTraffic): Omission[] {
   return actual.sent.flatMap((sent) => {
     const partners = correct.sent.filter((other) => agreeAsMessages(sent, other));
     const isLacking =

@@ -5,7 +5,7 @@ import { partsOf, type Read, Recorder, SHAPE } from "../../engine/evaluation/obs
 import { withItem } from "../../engine/step/causes.ts";
 import { shownAt, writerOf } from "../../engine/step/evaluate.ts";
 import { type Parts, readerOf, type Stepper } from "../../engine/step/stepper.ts";
-import type { Obstacle, TraceStep } from "../../engine/step/trace.ts";
+import type { DisablingValue, TraceStep } from "../../engine/step/trace.ts";
 
 /**
  * Returns a value at the end of `path` whose previous value would enable the step; null if there is none. The previous value
@@ -17,7 +17,7 @@ export function obstacleOf(
   path: readonly Parts[],
   step: TraceStep,
   canFinish: (parts: Parts, stepCount: number) => boolean,
-): Obstacle | null {
+): DisablingValue | null {
   const last = path.at(-1)!;
   // An action returns soon after it has read the value that disables it, so try the latest reads first.
   for (const read of readsOf(stepper, last, instancesOf(stepper, step)).reverse()) {

@@ -6,15 +6,15 @@
 
 import { firstByKey } from "../../base/maps.ts";
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
-import type { Path } from "../../engine/step/evaluate.ts";
+import type { DecodedTrace } from "../../engine/step/evaluate.ts";
 import { findingsAt } from "../../engine/step/scenario.ts";
 import { Stepper } from "../../engine/step/stepper.ts";
 import type { TraceStep, Violation } from "../../engine/step/trace.ts";
+import type { ParameterAssignment } from "../../search/bounds/declare.ts";
 import { declaredWith } from "../../search/bounds/declare.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { LoadedFile } from "../load/load-spec.ts";
 import { expansionsOf } from "./first-difference.ts";
-import type { Values } from "./repair.ts";
 
 const PATHS_MAX = 30;
 
@@ -22,7 +22,7 @@ export type Counterexample = Pick<Violation, "kind" | "property" | "trace">;
 
 /** The parameters of the failing check, and the shortcuts that it had off. */
 export interface FailingModel {
-  readonly parameters: Values;
+  readonly parameters: ParameterAssignment;
   readonly shortcutsOff?: readonly string[] | undefined;
 }
 
@@ -31,13 +31,13 @@ export interface FailingModel {
  * often replaces an action by setting its budget to 0, so each such budget is tried too.
  */
 export function sameFailureWith(
-  switches: Values,
+  switches: ParameterAssignment,
   loaded: LoadedFile,
   { parameters, shortcutsOff }: FailingModel,
   failure: Counterexample,
-): Values | null {
+): ParameterAssignment | null {
   if (failure.kind === "temporal" || failure.kind === "no-progress") return null;
-  const declared = (changes: Values) =>
+  const declared = (changes: ParameterAssignment) =>
     declaredWith(loaded, { ...parameters, ...changes }, shortcutsOff)?.model ?? null;
   const fails = (model: Model | null) =>
     model !== null && supposing(() => failsAlong(model, failure)) === true;
@@ -48,7 +48,7 @@ export function sameFailureWith(
   if (ownSteps > 0 && failure.kind === "deadlock") return null;
   if (fails(model)) return switches;
   if (ownSteps === 0) return null;
-  const raised = Object.entries(loaded.spec.parameters).flatMap(([name, one]): Values[] =>
+  const raised = Object.entries(loaded.spec.parameters).flatMap(([name, one]): ParameterAssignment[] =>
     one.type === "integer" && !one.fault && parameters[name] === 0
       ? [{ ...switches, [name]: Math.min(ownSteps, one.max) }]
       : [],
@@ -65,7 +65,7 @@ function failsAlong(model: Model, { kind, property, trace }: Counterexample): bo
   let paths = stepper
     .initialStates()
     .slice(0, PATHS_MAX)
-    .map((parts): Path => ({ states: [parts], actions: [], label: null }));
+    .map((parts): DecodedTrace => ({ states: [parts], actions: [], label: null }));
   for (const step of trace.slice(1)) {
     const longer = paths.flatMap((path) => continuations(stepper, path, step));
     paths = firstByKey(longer, ({ states }) => stepper.keyOf(states.at(-1)!)).slice(0, PATHS_MAX);
@@ -75,7 +75,7 @@ function failsAlong(model: Model, { kind, property, trace }: Counterexample): bo
   );
 }
 
-function continuations(stepper: Stepper, path: Path, step: TraceStep): Path[] {
+function continuations(stepper: Stepper, path: DecodedTrace, step: TraceStep): DecodedTrace[] {
   const last = path.states.at(-1)!;
   if (!stepper.isInside(last)) return [];
   const isShared = hasAction(stepper.model, step);

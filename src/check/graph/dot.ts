@@ -11,11 +11,11 @@ import { changesOf } from "../../report/changes.ts";
 import { format } from "../../report/itf.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { changeText } from "../../report/text/trace-text.ts";
-import type { GraphState, GraphStep, StateGraph } from "./graph.ts";
+import type { ExploredGraph, GraphState, GraphStep } from "./graph.ts";
 
 export type DotRun = Pick<RunInfo, "spec" | "file" | "parameters" | "version" | "networks">;
 
-export function dotGraph(run: DotRun, graph: StateGraph): string {
+export function dotGraph(run: DotRun, graph: ExploredGraph): string {
   const outside = graph.states.filter(({ unexplored }) => unexplored === "constraint").length;
   const unexpanded = graph.states.filter(({ unexplored }) => unexplored === "depth").length;
   const parameters = Object.entries(run.parameters).map(([name, value]) => `${name}=${value}`);
@@ -40,7 +40,7 @@ export function dotGraph(run: DotRun, graph: StateGraph): string {
   ].join("\n");
 }
 
-function nodeLine(state: GraphState, graph: StateGraph, run: DotRun): string {
+function nodeLine(state: GraphState, graph: ExploredGraph, run: DotRun): string {
   const lines = [heading(state), ...labelLines(state, graph, run)];
   const attributes = [
     // In DOT, \l ends a left-aligned line.
@@ -65,7 +65,7 @@ function heading(state: GraphState): string {
   return `${state.number}${marks.length === 0 ? "" : ` ${marks.join(", ")}`}`;
 }
 
-function labelLines(state: GraphState, { states }: StateGraph, { networks }: DotRun): string[] {
+function labelLines(state: GraphState, { states }: ExploredGraph, { networks }: DotRun): string[] {
   if (state.from === null) return stateLines(state.state).map(shortened);
   const changes = changesOf(states[state.from - 1].state, state.state, networks);
   return changes.map((change) => shortened(`${change.path}: ${changeText(change)}`));

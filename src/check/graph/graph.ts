@@ -4,9 +4,14 @@
  * states that violate a constraint, because a search checks its properties on them too.
  */
 
-import { BreadthFirst } from "../../base/breadth-first.ts";
+import { BreadthFirstQueue } from "../../base/breadth-first.ts";
 import { withNeededMessages } from "../../engine/step/ignore-off.ts";
-import { type Expansion, type Parts, type PropertyInstance, Stepper } from "../../engine/step/stepper.ts";
+import {
+  type Parts,
+  type PropertyInstance,
+  type StateExpansion,
+  Stepper,
+} from "../../engine/step/stepper.ts";
 import type { ItfState } from "../../engine/step/trace.ts";
 import type { SearchOptions } from "../../search/options.ts";
 import type { Model } from "../../spec/model/model.ts";
@@ -40,7 +45,7 @@ export interface GraphStep {
   readonly violated: readonly string[];
 }
 
-export interface StateGraph {
+export interface ExploredGraph {
   /** Ordered by number. Includes the states outside a constraint. */
   readonly states: readonly GraphState[];
   /** One step for each successor, so two actions between the same states are two steps. */
@@ -54,7 +59,7 @@ export interface GraphOptions extends Pick<SearchOptions, "depthMax" | "properti
 interface Found extends Pick<GraphState, "number" | "initial" | "depth" | "from" | "unexplored"> {
   readonly parts: Parts;
   /** Null if the state is not explored. */
-  readonly expansion: Expansion | null;
+  readonly expansion: StateExpansion | null;
   /** The state number of each successor in `expansion`. */
   readonly targets: readonly number[];
 }
@@ -63,7 +68,7 @@ interface Found extends Pick<GraphState, "number" | "initial" | "depth" | "from"
  * Returns the graph, or null if it has more than `statesMax` states. Throws a RuleError on a spec error. Like a check,
  * it turns `m.ignore` off on the networks where that reduction could change a verdict.
  */
-export function exploreGraph(model: Model, options: GraphOptions): StateGraph | null {
+export function exploreGraph(model: Model, options: GraphOptions): ExploredGraph | null {
   const stepper = new Stepper(withNeededMessages(model, options));
   const found = findStates(stepper, options);
   if (found === null) return null;
@@ -100,7 +105,7 @@ export function exploreGraph(model: Model, options: GraphOptions): StateGraph | 
 
 /** Finds all states without evaluating properties, so that a model that is too large is rejected cheaply. */
 function findStates(stepper: Stepper, { statesMax, depthMax }: GraphOptions): Found[] | null {
-  const states = new BreadthFirst<Pick<Found, "parts" | "from">>();
+  const states = new BreadthFirstQueue<Pick<Found, "parts" | "from">>();
   const add = (parts: Parts, from: number | null): number =>
     states.add(stepper.keyOf(parts), { parts, from }) + 1;
   for (const parts of stepper.initialStates()) add(parts, null);

@@ -17,7 +17,7 @@ import { compile, type Texts } from "./compile.ts";
 import { recordPackages } from "./data-files.ts";
 import { refuseEncoding } from "./encoding.ts";
 import { isAddon } from "./left-to-node.ts";
-import { filesOf, type Link, linksOf, readersOf } from "./metafile.ts";
+import { filesOf, type ImportEdge, linksOf, readersOf } from "./metafile.ts";
 import { packageFolderOf } from "./package-folders.ts";
 import { type Locator, locator } from "./source-map.ts";
 
@@ -33,7 +33,7 @@ export interface BundleFile {
   /** Files outside node_modules that may read data: see `ownReaders`. */
   readonly readers: readonly string[];
   /** The imports of the spec's own files (not of packages), resolved to absolute paths. */
-  readonly links: readonly Link[];
+  readonly links: readonly ImportEdge[];
 }
 
 export interface Bundle extends BundleFile, Locator {

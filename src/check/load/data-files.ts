@@ -20,7 +20,7 @@ import { slashed } from "../../base/os/paths.ts";
 import { specScope } from "../../base/spec-scope.ts";
 import { decoded } from "../../base/text/decoded.ts";
 import { jsonMistake } from "../../report/json-mistake.ts";
-import type { Remark } from "../../spec/model/front-end.ts";
+import type { FrontEndRemark } from "../../spec/model/front-end.ts";
 import type { Content, DataFiles } from "../../tla/library/native.ts";
 import { hashOfPackage, withDependencies } from "./package-folders.ts";
 
@@ -78,7 +78,7 @@ export function filesRead(bundleFile: string): [name: string, hash: string][] {
   return [...new Map(reads.toReversed().map(({ name, hash }) => [name, hash]))].sort();
 }
 
-export function fileWarnings(bundleFile: string): Remark[] {
+export function fileWarnings(bundleFile: string): FrontEndRemark[] {
   const messages = entriesOf(bundleFile).flatMap((entry) => ("warning" in entry ? entry.warning : []));
   return [...new Set(messages)].sort().map((message) => ({ name: "file", message, location: null }));
 }

@@ -9,7 +9,7 @@ import type { SourceFile } from "../../sanitizer/lint/parsed-module.ts";
 export const READING_MODULES = "fs|child_process|dgram|http|http2|https|module|net|sqlite|tls";
 const READING = new RegExp(`^(node:)?(${READING_MODULES})(/|$)`);
 
-export interface Link {
+export interface ImportEdge {
   readonly from: string;
   readonly specifier: string;
   readonly to: string;
@@ -48,7 +48,7 @@ export function readersOf({ inputs }: Metafile): string[] {
     .sort();
 }
 
-export function linksOf({ inputs }: Metafile): Link[] {
+export function linksOf({ inputs }: Metafile): ImportEdge[] {
   return Object.entries(inputs)
     .filter(([name]) => isOwn(name))
     .flatMap(([name, { imports }]) =>

@@ -1,7 +1,7 @@
 /** Shows the author of a spec a line with a plain object or array, rewritten with `value()` or `List()`. */
 import { readFileSync } from "node:fs";
 import type { Place } from "../../engine/step/trace.ts";
-import { type Node, partsOf } from "../../sanitizer/lint/syntax.ts";
+import { partsOf, type SyntaxNode } from "../../sanitizer/lint/syntax.ts";
 import { parse } from "./typescript-syntax.ts";
 
 /** Functions that accept a literal and store its contents. Record types, List, Set and Map begin with a capital. */
@@ -11,15 +11,18 @@ const STORING = /^(?:set|update|add|push|unshift|map|anyOf|cell|history|change)$
 /** Functions that store only the argument at this position. */
 const STORED_AT = new Map(Object.entries({ perNode: 2, perPair: 2, setIn: 1, updateIn: 1 }));
 
-const allIn = (node: Node): Node[] => [node, ...partsOf(node).flatMap(allIn)];
-const nameIn = (callee: Node): Node => (callee.type === "MemberExpression" ? callee.property : callee);
-const testOf = (node: Node): Node | undefined =>
-  node.type === "LogicalExpression" && node.operator === "&&" ? node.left : (node as { test?: Node }).test;
+const allIn = (node: SyntaxNode): SyntaxNode[] => [node, ...partsOf(node).flatMap(allIn)];
+const nameIn = (callee: SyntaxNode): SyntaxNode =>
+  callee.type === "MemberExpression" ? callee.property : callee;
+const testOf = (node: SyntaxNode): SyntaxNode | undefined =>
+  node.type === "LogicalExpression" && node.operator === "&&"
+    ? node.left
+    : (node as { test?: SyntaxNode }).test;
 
 /** Returns advice about the call at `place`; "" if its literals are not in the file, as when a package made them. */
 export function rewrittenLine({ file, line, column }: Place): string {
   let source: string;
-  let nodes: Node[];
+  let nodes: SyntaxNode[];
   try {
     source = readFileSync(file, "utf8");
     nodes = allIn(parse(source));
@@ -27,11 +30,11 @@ export function rewrittenLine({ file, line, column }: Place): string {
     // The refusal must not be lost if the file has changed, or has syntax that only the bundler knows.
     return "";
   }
-  const text = ({ start, end }: Node): string => source.slice(start, end);
-  const literals: Node[] = [];
-  const seen = new Set<Node>();
+  const text = ({ start, end }: SyntaxNode): string => source.slice(start, end);
+  const literals: SyntaxNode[] = [];
+  const seen = new Set<SyntaxNode>();
   /** `free` is the number of nested levels at which a literal is allowed, such as 2 in `Map([[key, value]])`. */
-  const visit = (node: Node | null | undefined, free: number): void => {
+  const visit = (node: SyntaxNode | null | undefined, free: number): void => {
     if (node == null || seen.has(node)) return;
     seen.add(node);
     if (node.type === "ObjectExpression" || node.type === "ArrayExpression") {
@@ -53,12 +56,14 @@ export function rewrittenLine({ file, line, column }: Place): string {
     else if (/^(?:Conditional|Logical|TS\w+)Expression$|^(?:Block|If|Return)Statement$/.test(node.type))
       for (const part of partsOf(node)) if (part !== testOf(node)) visit(part, free);
   };
-  const isThere = ({ loc }: Node): boolean => loc!.start.line === line && loc!.start.column === column - 1;
+  const isThere = ({ loc }: SyntaxNode): boolean =>
+    loc!.start.line === line && loc!.start.column === column - 1;
   const call = nodes.find((node) => node.type === "CallExpression" && isThere(nameIn(node.callee)));
   visit(call, 0);
   const [first] = literals;
   // A type assertion, as in `[] as Node[]`, would have to change too.
-  const isCast = (node: Node): boolean => node.type.startsWith("TS") && literals.includes(partsOf(node)[0]);
+  const isCast = (node: SyntaxNode): boolean =>
+    node.type.startsWith("TS") && literals.includes(partsOf(node)[0]);
   if (first === undefined || nodes.some(isCast)) return "";
   const [from, to] = [source.lastIndexOf("\n", first.start) + 1, `${source}\n`.indexOf("\n", first.end)];
   const characters = source.slice(from, to).split("");

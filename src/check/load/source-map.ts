@@ -4,13 +4,14 @@ import { SourceMap, type SourceMapPayload } from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { displayPath } from "../../base/os/paths.ts";
 import { literalPattern } from "../../base/text/regexp.ts";
-import type { Place, Subformula, TraceStep } from "../../engine/step/trace.ts";
-import type { Declared } from "../../report/run-info.ts";
+import type { Place, TraceStep } from "../../engine/step/trace.ts";
+import type { DeclaredModel } from "../../report/run-info.ts";
 import { beforeEdits, type Shifts } from "../../sanitizer/lint/edits.ts";
 import { readPrinted } from "../../sanitizer/printed.ts";
 import { withoutReloads } from "../../spec/call-site.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { SourceLocation } from "../../spec/model/definitions.ts";
+import type { Subformula } from "../../spec/model/front-end.ts";
 
 export interface Locator {
   /** Maps a location in the bundle to its source. Returns other locations unchanged. */
@@ -71,8 +72,8 @@ export function subformulaInSource({ text, location }: Subformula): Subformula {
 }
 
 /** Maps the locations of all declared actions and properties from the bundle to the source files. */
-export function declaredInSource(declared: Declared, bundle: Pick<Locator, "locate">): Declared {
-  const inSource = <T extends Declared["actions" | "properties"][number]>(one: T): T => ({
+export function declaredInSource(declared: DeclaredModel, bundle: Pick<Locator, "locate">): DeclaredModel {
+  const inSource = <T extends DeclaredModel["actions" | "properties"][number]>(one: T): T => ({
     ...one,
     location: sourcePlace(one.location, bundle),
   });

@@ -7,7 +7,7 @@ import { EXIT, UserError } from "../../base/errors.ts";
 import { interrupted } from "../../base/os/interrupt.ts";
 import { removeDirectory, temporaryDirectory } from "../../base/os/temporary-directory.ts";
 import { CallReader, callMemory } from "../../search/spec-calls.ts";
-import { type Job, startJob } from "../../search/threads/pool.ts";
+import { startJob, type ThreadJob } from "../../search/threads/pool.ts";
 import type { Note } from "../../spec/notes.ts";
 import { type ErrorData, thrownFrom } from "../errors/error-data.ts";
 import { LimitWatch, STUCK_MS, type ThreadLimits } from "./thread-limits.ts";
@@ -63,7 +63,7 @@ export class SpecThread<Module> {
   #failure: { readonly error: unknown } | null = null;
   #isEnding = false;
   readonly #scratch = temporaryDirectory("dscheck");
-  readonly #job: Job;
+  readonly #job: ThreadJob;
   readonly #waiting: Waiter[] = [];
   readonly #timer: NodeJS.Timeout;
   readonly #reader: CallReader;

@@ -8,7 +8,7 @@ import { distinctNotes, idOfNote, type Note } from "../../report/notes.ts";
 import { type CheckedOptions, checkOptions, type RawOptions, withSelection } from "../options/options.ts";
 import type { FinishedRun } from "../run/in-this-process.ts";
 import { checkApart } from "../run/runner.ts";
-import type { Budgets, MinimalFaults } from "./minimal-faults.ts";
+import type { FaultCounts, MinimalFaults } from "./minimal-faults.ts";
 
 export class FaultSearches {
   /** The fault budgets that --faults does not vary. */
@@ -16,8 +16,8 @@ export class FaultSearches {
   /** The faults of which every combination has any number. */
   unlimited: readonly string[] | undefined;
   /** The first combination that needed a search after the time limit or an interrupt; null if there is none. */
-  unsearched: Budgets | null = null;
-  readonly #finished = new Map<Budgets, FinishedRun>();
+  unsearched: FaultCounts | null = null;
+  readonly #finished = new Map<FaultCounts, FinishedRun>();
   readonly #path: string;
   readonly #raw: RawOptions;
   readonly #showsProgress: boolean;
@@ -33,7 +33,10 @@ export class FaultSearches {
   }
 
   /** Resolves to null if there is no time left. Throws a UserError if the search ends with an error. */
-  readonly check = async (budgets: Budgets, properties: readonly string[]): Promise<CheckReport | null> => {
+  readonly check = async (
+    budgets: FaultCounts,
+    properties: readonly string[],
+  ): Promise<CheckReport | null> => {
     const secondsLeft = this.#deadlineMs === null ? null : (this.#deadlineMs - performance.now()) / 1000;
     if (interrupted.aborted || (secondsLeft !== null && secondsLeft <= 0)) {
       this.unsearched = budgets;
@@ -86,11 +89,11 @@ export class FaultSearches {
   }
 }
 
-export function wordsOf(budgets: Budgets): string[] {
+export function wordsOf(budgets: FaultCounts): string[] {
   return Object.entries(budgets).map(([name, count]) => `${name}=${count}`);
 }
 
 /** Returns the options for one combination. Budgets of 0 are included, because the spec's default may not be 0. */
-export function optionsWith(budgets: Budgets, raw: RawOptions): CheckedOptions {
+export function optionsWith(budgets: FaultCounts, raw: RawOptions): CheckedOptions {
   return checkOptions({ ...raw, faults: wordsOf(budgets) }, "command");
 }

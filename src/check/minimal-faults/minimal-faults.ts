@@ -13,13 +13,13 @@ import { isOfAction } from "../../engine/step/trace.ts";
 import type { CheckReport } from "../../report/formats/json.ts";
 import type { PropertyResult } from "../../search/result.ts";
 
-export type Budgets = Readonly<Record<string, number>>;
+export type FaultCounts = Readonly<Record<string, number>>;
 
 export type DeclaredProperty = Pick<PropertyResult, "name" | "kind">;
 
 /** A minimal combination of budgets that violates a property. */
 export interface Breaking {
-  readonly faults: Budgets;
+  readonly faults: FaultCounts;
   /** The length of the shortest trace. */
   readonly steps: number;
 }
@@ -43,7 +43,7 @@ export interface MinimalFaults {
    * The first combination that left a property undecided; null if none did. This happens when a search stops at a
    * limit, or when a reduction of the spec relies on a property that is violated.
    */
-  readonly undecided: Budgets | null;
+  readonly undecided: FaultCounts | null;
   /** The most stuck states that a bound or budget excused in one combination. */
   readonly excused: number;
 }
@@ -53,19 +53,19 @@ export const DEADLOCK = "deadlock";
 
 export interface Combinations {
   /** Returns the selected properties that the spec declares with these budgets. */
-  readonly propertiesOf: (budgets: Budgets) => readonly DeclaredProperty[];
+  readonly propertiesOf: (budgets: FaultCounts) => readonly DeclaredProperty[];
   /** Checks a combination. Resolves to null if there is no time left. */
-  readonly check: (budgets: Budgets, properties: readonly string[]) => Promise<CheckReport | null>;
+  readonly check: (budgets: FaultCounts, properties: readonly string[]) => Promise<CheckReport | null>;
 }
 
 /** Checks all combinations within `limits`. `others` is [DEADLOCK] if deadlocks count as violations, else []. */
 export async function minimalFaults(
-  limits: Budgets,
+  limits: FaultCounts,
   { propertiesOf, check }: Combinations,
   others: readonly string[] = [],
 ): Promise<MinimalFaults> {
   const combinations = combinationsOf(limits);
-  const namesOf = (budgets: Budgets, areGoals = false): string[] =>
+  const namesOf = (budgets: FaultCounts, areGoals = false): string[] =>
     propertiesOf(budgets)
       .filter(({ kind }) => (kind === "reachable") === areGoals)
       .map(({ name }) => name);
@@ -75,7 +75,7 @@ export async function minimalFaults(
   const breaking = new Map<string, Breaking[]>([...declared, ...others].map((name) => [name, []]));
   const assumed = new Set<string>();
   let checked = 0;
-  let undecided: Budgets | null = null;
+  let undecided: FaultCounts | null = null;
   let excused = 0;
   for (const budgets of combinations) {
     const isBroken = (name: string): boolean =>
@@ -103,14 +103,15 @@ export async function minimalFaults(
 }
 
 /** Returns all combinations within the limits, sorted by their total number of faults. */
-export function combinationsOf(limits: Budgets): Budgets[] {
-  let all: Budgets[] = [{}];
+export function combinationsOf(limits: FaultCounts): FaultCounts[] {
+  let all: FaultCounts[] = [{}];
   for (const [name, limit] of Object.entries(limits))
     all = all.flatMap((one) => Array.from({ length: limit + 1 }, (_, count) => ({ ...one, [name]: count })));
-  const sumOf = (budgets: Budgets): number => Object.values(budgets).reduce((sum, count) => sum + count, 0);
+  const sumOf = (budgets: FaultCounts): number =>
+    Object.values(budgets).reduce((sum, count) => sum + count, 0);
   return all.sort((a, b) => sumOf(a) - sumOf(b));
 }
 
-function isWithin(few: Budgets, many: Budgets): boolean {
+function isWithin(few: FaultCounts, many: FaultCounts): boolean {
   return Object.entries(few).every(([name, count]) => count <= many[name]);
 }

@@ -8,7 +8,7 @@ import { EXIT } from "../../base/errors.ts";
 import { listed } from "../../base/text/layout.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import { doubtsOf, warningsOf } from "../../report/doubts.ts";
-import { type Ending, type ReportedError, withEnding } from "../../report/formats/json.ts";
+import { type ExitStatus, type ReportedError, withEnding } from "../../report/formats/json.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import {
   acceptingInWords,
@@ -62,7 +62,7 @@ export function doubtError(doubts: NoteFields | undefined): ReportedError | null
 }
 
 /** A failure keeps its own exit code. */
-function doubted<Ended extends Pick<Ending, "exitCode">>(
+function doubted<Ended extends Pick<ExitStatus, "exitCode">>(
   ended: Ended,
   doubts: NoteFields | undefined,
 ): Ended {
@@ -71,7 +71,7 @@ function doubted<Ended extends Pick<Ending, "exitCode">>(
 }
 
 /** Concludes a command that takes a spec's steps without a search, such as `replay`. */
-export function withNotes<Report extends Pick<Ending, "exitCode">>(
+export function withNotes<Report extends Pick<ExitStatus, "exitCode">>(
   report: Report,
   notes: readonly Note[],
   policy: NotePolicy,
@@ -108,7 +108,7 @@ export function withJudgedDoubts<Run extends Checked>(checked: Run, doubts: Note
 }
 
 /** `outcome` is the value of `--expect`. */
-function endingOf(run: RunInfo, result: SearchResult, outcome: string | null): Ending {
+function endingOf(run: RunInfo, result: SearchResult, outcome: string | null): ExitStatus {
   const judgement = judgementOf(result);
   const expectation = outcome === null ? null : expectationOf(outcome);
   const exitCode = expectedExitCode(expectation, judgement);

@@ -1,6 +1,6 @@
 /** Changes the options of a check: its parameters, or its mode. */
-import type { ParameterValues } from "../../search/bounds/declare.ts";
-import type { Mode } from "./combinations/features.ts";
+import type { ParameterAssignment } from "../../search/bounds/declare.ts";
+import type { RunMode } from "./combinations/features.ts";
 import { accepts } from "./combinations/refuse.ts";
 import { FEATURE_ROWS, type GivenParameter } from "./option-table.ts";
 import type { CheckedOptions } from "./options.ts";
@@ -11,7 +11,7 @@ export type Proposal = Pick<CheckedOptions, "given" | "parameters">;
 /** Sets parameters. A parameter that was given keeps its place and its option; `by` is the option of any other. */
 export function withValues(
   given: readonly GivenParameter[],
-  values: ParameterValues,
+  values: ParameterAssignment,
   by: GivenParameter["by"] = "set",
 ): GivenParameter[] {
   const added = Object.keys(values).filter((name) => !given.some((one) => one.name === name));
@@ -22,7 +22,7 @@ export function withValues(
 }
 
 /** Drops the options that a mode refuses. */
-export function fitting(mode: Mode, given: CheckedOptions["given"]): CheckedOptions["given"] {
+export function fitting(mode: RunMode, given: CheckedOptions["given"]): CheckedOptions["given"] {
   const refused: string[] = FEATURE_ROWS.flatMap(([name]) =>
     name === mode || accepts(mode, name) ? [] : name,
   );

@@ -22,7 +22,7 @@ import {
   isNot,
   nonEmptyText,
   numberOf,
-  type Shape,
+  type OptionSchema,
   show,
   timeFrom,
 } from "./shapes.ts";
@@ -51,7 +51,7 @@ export class OptionReader {
     return wrongOption(`${this.label(key)}: ${why}`);
   }
 
-  private read<Value>(key: OptionName, shape: Shape<Value>): Value | null {
+  private read<Value>(key: OptionName, shape: OptionSchema<Value>): Value | null {
     const { success, output, issues } = v.safeParse(v.optional(shape), this.raw[key]);
     if (!success) throw this.wrong(key, issues[0].message);
     return output ?? null;

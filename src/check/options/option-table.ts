@@ -5,7 +5,7 @@
  */
 
 import type { CheckOptions } from "./check-options.ts";
-import type { Caller, Mode, Option } from "./combinations/features.ts";
+import type { Caller, Option, RunMode } from "./combinations/features.ts";
 
 /** The commands, each with its usage and its summary for the help. */
 export const USAGES = {
@@ -431,7 +431,7 @@ const COMMAND_OPTIONS = {
     of: ["check", "resume", "spark"],
     help: "print only the final summary, without progress or traces",
   },
-} as const satisfies Partial<Record<Mode | Option, Flag>>;
+} as const satisfies Partial<Record<RunMode | Option, Flag>>;
 
 type CommandOption = keyof typeof COMMAND_OPTIONS;
 
@@ -449,8 +449,9 @@ function rowsOf<Name extends string>(table: Readonly<Record<Name, TableRow>>): [
 export const OPTION_ROWS = rowsOf<OptionName>(OPTION_TABLE);
 
 /** The rows of all options of `check()` but its callbacks. The type demands that the table of combinations knows each. */
-export const FEATURE_ROWS = OPTION_ROWS.flatMap(([name, row]): [OptionName & (Mode | Option), OptionRow][] =>
-  name === "onProgress" || name === "signal" ? [] : [[name, row]],
+export const FEATURE_ROWS = OPTION_ROWS.flatMap(
+  ([name, row]): [OptionName & (RunMode | Option), OptionRow][] =>
+    name === "onProgress" || name === "signal" ? [] : [[name, row]],
 );
 
 /** The rows of all options of a check, including those that only the command line has. */

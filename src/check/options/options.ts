@@ -21,7 +21,7 @@ import { type InheritedName, inheritedIn } from "./inherited.ts";
 import { optionFeatures } from "./option-features.ts";
 import { OptionReader, type RawOptions } from "./option-reader.ts";
 import type { Caller, GivenParameter } from "./option-table.ts";
-import { type Key, parseKeys } from "./repeat-keys.ts";
+import { parseKeys, type RepeatKey } from "./repeat-keys.ts";
 
 export type { Caller, RawOptions };
 
@@ -57,7 +57,7 @@ export interface CheckedOptions {
   readonly seed: number | null;
   /** For a simulation: whether walks vary the parameters, and the searches to repeat. */
   readonly varies?: boolean;
-  readonly repeat?: readonly Key[];
+  readonly repeat?: readonly RepeatKey[];
   /** Set once a search has tested that `--vary` has an effect. That declares many models, so later searches omit it. */
   readonly isVaryTested?: true;
   /** The parameters to vary, if the user has named them. */

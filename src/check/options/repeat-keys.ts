@@ -26,18 +26,18 @@ export interface DepthKey {
   readonly depth: number;
 }
 
-export type Key = SampleKey | DepthKey | GuideKey | WalkKey;
+export type RepeatKey = SampleKey | DepthKey | GuideKey | WalkKey;
 
 const SAMPLED = /^[su][1-9]\d{0,11}$/;
 const EXHAUSTIVE = /^x(0|[1-9]\d{0,15})$/;
 const NUMBERED = /^[nm](0|[1-9]\d{0,11})$/;
 const STEP = /^[0-9a-z]+(-[0-9a-z]+){0,2}$/;
 
-export function keysText(keys: readonly Key[]): string {
+export function keysText(keys: readonly RepeatKey[]): string {
   return keys.map(keyText).join(",");
 }
 
-function keyText(key: Key): string {
+function keyText(key: RepeatKey): string {
   if ("width" in key) return (key.skipsLearning ? "u" : "s") + key.width;
   if ("depth" in key) return `x${key.depth}`;
   if ("walk" in key) return (key.keepsIgnored ? "m" : "n") + key.walk;
@@ -46,12 +46,12 @@ function keyText(key: Key): string {
 }
 
 /** Returns null if the text is not a list of keys. */
-export function parseKeys(text: string): Key[] | null {
+export function parseKeys(text: string): RepeatKey[] | null {
   const keys = text.trim().toLowerCase().split(",").map(parseKey);
   return keys.every((key) => key !== null) ? keys : null;
 }
 
-function parseKey(text: string): Key | null {
+function parseKey(text: string): RepeatKey | null {
   const rest = text.slice(1);
   if (SAMPLED.test(text))
     return { width: Number(rest), ...(text.startsWith("u") && { skipsLearning: true }) };

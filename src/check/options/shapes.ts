@@ -6,7 +6,7 @@ import { isFields } from "../../engine/step/pattern.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { containerMistake, withInherited } from "./inherited.ts";
 
-export type Shape<Value> = v.GenericSchema<unknown, Value>;
+export type OptionSchema<Value> = v.GenericSchema<unknown, Value>;
 
 type ErrorText = (issue: { readonly input: unknown }) => string;
 
@@ -22,22 +22,22 @@ export const FLAG = v.boolean(expected("true or false"));
 
 export const OBJECT = v.custom<Readonly<Record<string, unknown>>>(isFields, expected("an object"));
 
-export function nonEmptyText(why: ErrorText): Shape<string> {
+export function nonEmptyText(why: ErrorText): OptionSchema<string> {
   return v.pipe(v.string(why), v.nonEmpty(why));
 }
 
 /** A number, or a text that `parse` accepts, as on the command line. */
-export function numberOf(parse: (text: string) => number | null, why: ErrorText): Shape<number> {
+export function numberOf(parse: (text: string) => number | null, why: ErrorText): OptionSchema<number> {
   const parsed = (given: unknown): unknown => (typeof given === "string" ? (parse(given) ?? given) : given);
   return v.pipe(v.unknown(), v.transform(parsed), v.number(why));
 }
 
 /** A time that need not be whole. */
-export function timeFrom(min: number, why: ErrorText): Shape<number> {
+export function timeFrom(min: number, why: ErrorText): OptionSchema<number> {
   return v.pipe(numberOf(positiveNumber, why), v.finite(why), v.minValue(min, why));
 }
 
-export function choiceOf<Choice extends string>(choices: readonly Choice[]): Shape<Choice> {
+export function choiceOf<Choice extends string>(choices: readonly Choice[]): OptionSchema<Choice> {
   return v.picklist(
     choices,
     ({ input }) => `unknown value ${show(input)}; choose from ${choices.join(", ")}`,

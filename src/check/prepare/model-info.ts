@@ -5,13 +5,13 @@
 
 import { packageVersion } from "../../base/os/version.ts";
 import { capital } from "../../base/text/layout.ts";
-import { type Declared, dependencyText, type RunInfo } from "../../report/run-info.ts";
+import { type DeclaredModel, dependencyText, type RunInfo } from "../../report/run-info.ts";
 import { assumedOfQuorums, notesOfQuorums } from "../../spec/byzantine.ts";
 import { ANY, asAmount } from "../../spec/faults/amounts.ts";
 import { kindOf, mayEndOutage } from "../../spec/faults/kinds.ts";
 import { lacksIgnore } from "../../spec/model/declare-actions.ts";
 import { isTemporal, type PropertyDefinition } from "../../spec/model/definitions.ts";
-import { appliedView, type Remark, SEED, type View } from "../../spec/model/front-end.ts";
+import { appliedView, type FrontEndRemark, SEED, type TlaView } from "../../spec/model/front-end.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { LARGE_ROUNDS, unlimitedRoundsOf } from "../../spec/rounds.ts";
 import { filterOf, type PropertySelection, selectedAmong } from "../../spec/selection.ts";
@@ -156,13 +156,13 @@ function frontEndInfo(
   };
 }
 
-function partialRemarks(location: Remark["location"]): Remark[] {
+function partialRemarks(location: FrontEndRemark["location"]): FrontEndRemark[] {
   const message =
     "SYMMETRY is not applied, because the symmetry set contains only some of the permutations of its model values. The search may count more states than TLC; to get symmetry reduction, define the set as Permutations(S) or a union of such sets";
   return location === null ? [] : [{ name: "SYMMETRY", message, location }];
 }
 
-function viewRemarks(view: View | null, isApplied: boolean): Remark[] {
+function viewRemarks(view: TlaView | null, isApplied: boolean): FrontEndRemark[] {
   if (view === null || view.doubt === null) return [];
   const { name, doubt, location } = view;
   const message = isApplied
@@ -216,7 +216,7 @@ function meaningsOf(model: Model): RunInfo["meanings"] {
   );
 }
 
-export function declaredBy(model: Model): Declared {
+export function declaredBy(model: Model): DeclaredModel {
   const { frontEnd } = model;
   return {
     idSets: model.idSets.map((set) => ({

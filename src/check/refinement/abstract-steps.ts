@@ -9,13 +9,13 @@
 
 import { toItf } from "../../engine/itf.ts";
 import { actionText } from "../../engine/step/step-text.ts";
-import { type Expansion, type Parts, Stepper } from "../../engine/step/stepper.ts";
+import { type Parts, type StateExpansion, Stepper } from "../../engine/step/stepper.ts";
 import { format } from "../../report/itf.ts";
 import { RuleError, SpecError } from "../../spec/errors.ts";
 import type { Operation } from "../../spec/state/made.ts";
 import { formDifferences } from "../../spec/values/forms.ts";
 import { noteOrderRead } from "../../spec/values/order-reads.ts";
-import type { Mapping } from "./mapping.ts";
+import type { AppliedRefinement } from "./mapping.ts";
 
 /** The cache of successors is emptied when it holds this many. */
 const SUCCESSORS_MAX = 500_000;
@@ -36,7 +36,7 @@ export class AbstractSteps {
   readonly #successors = new Map<string, ReadonlySet<string>>();
   #successorCount = 0;
 
-  constructor({ model, title }: Mapping) {
+  constructor({ model, title }: AppliedRefinement) {
     this.#stepper = new StepperWithoutHistories(model, { keepsIgnored: true });
     this.#slots = model.variables.flatMap(({ role, slots }) => (role === "history" ? [] : slots));
     // `m.startAfter` only shortens a search, so a behaviour may start before its steps as well as after them.
@@ -128,7 +128,7 @@ export class AbstractSteps {
     ].join("\n");
   }
 
-  #expand(mapped: Parts): Expansion {
+  #expand(mapped: Parts): StateExpansion {
     const parts = mapped.map((part, slot) => (this.#slots.includes(slot) ? part : this.#initial[0][slot]));
     const expansion = this.#stepper.expand(parts);
     const [error] = expansion.errors;

@@ -20,7 +20,7 @@ import type { Refinement, RefinementMap } from "./map.ts";
 
 type Values = Readonly<Record<string, ParameterValue>>;
 
-export type Mapping = ReturnType<typeof mappingOf>;
+export type AppliedRefinement = ReturnType<typeof mappingOf>;
 
 export function mappingOf(map: Refinement, concrete: Model, values: Values, abstract: Spec) {
   // The map's stack makes the report name the map's file and line.

@@ -16,7 +16,7 @@ import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import { AbstractSteps } from "./abstract-steps.ts";
 import { Refinement } from "./map.ts";
-import { type Mapping, mappingOf } from "./mapping.ts";
+import { type AppliedRefinement, mappingOf } from "./mapping.ts";
 
 type Values = Readonly<Record<string, ParameterValue>>;
 
@@ -66,7 +66,7 @@ function wrongExport(file: string, define: string): SpecError {
 
 type Added = Pick<PropertyDefinition, "name" | "kind" | "meaning"> & Partial<PropertyDefinition>;
 
-function propertiesFor(concrete: Model, mapping: Mapping): Added[] {
+function propertiesFor(concrete: Model, mapping: AppliedRefinement): Added[] {
   const { title, stateOf } = mapping;
   const abstract = new AbstractSteps(mapping);
   const stepper = new Stepper(concrete);

@@ -1,6 +1,6 @@
 /** Chooses between a spec's current and former models (`m.isModelOf`) for recorded steps. */
 
-import { type Claim, judge, type Scenario } from "../../engine/step/scenario.ts";
+import { judge, type Scenario, type ScenarioClaim } from "../../engine/step/scenario.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import { asInRelease, MODEL_OF } from "../../spec/variants/former-models.ts";
@@ -11,7 +11,7 @@ type Values = Readonly<Record<string, ParameterValue>>;
 
 export interface RecordedScenario {
   readonly scenario: Scenario;
-  readonly claim: Claim | null;
+  readonly claim: ScenarioClaim | null;
   readonly writtenBy?: string;
 }
 

@@ -5,12 +5,12 @@ import { isPackaged } from "../../base/os/packaged.ts";
 import { shellCommand } from "../../base/os/shell.ts";
 import {
   CLAIMS,
-  type Claim,
   claimedFinding,
   judge,
   type OnState,
   runScenario,
   type Scenario,
+  type ScenarioClaim,
   ScenarioError,
   type ScenarioRun,
 } from "../../engine/step/scenario.ts";
@@ -51,7 +51,7 @@ import { scenarioError } from "./scenario-errors.ts";
 import { fitsExactly, modelForScenario, muted, shortcutsForScenario } from "./scenario-model.ts";
 
 /** The subject of an error in a scenario: a parameter, a step number (0 is the initial state), or the `expect` line. */
-export type Part = { readonly parameter: string } | { readonly step: number } | "expect";
+export type ScenarioPart = { readonly parameter: string } | { readonly step: number } | "expect";
 
 export interface ReplayRequest {
   /** The names that the overrides have lost on their way to this thread. */
@@ -61,7 +61,7 @@ export interface ReplayRequest {
   readonly files?: TlaFiles;
   readonly parameters: Readonly<Record<string, ParameterValue>>;
   readonly scenario: Scenario;
-  readonly claim: Claim | null;
+  readonly claim: ScenarioClaim | null;
   /** Do not fail if the recorded state values differ from the spec's. Follow just the recorded steps instead. */
   readonly mayDiffer?: boolean;
   /** Whether another version of dscheck recorded the trace. */
@@ -71,7 +71,7 @@ export interface ReplayRequest {
   /** The scenario's path, formatted for display; null if the steps do not come from a file. */
   readonly source: string | null;
   /** Returns an error prefix such as `file:12: ` for a part of the scenario. Absent if there is no file. */
-  readonly placeOf?: (part: Part) => string;
+  readonly placeOf?: (part: ScenarioPart) => string;
   /** Returns how many of the steps to take. By default, the replay takes all. */
   readonly lengthWith?: (stepper: Stepper) => number;
   /** If set, the steps are repeated for a debugger that attaches to this port. */
@@ -235,7 +235,7 @@ export function checkNames(
 }
 
 /** Parses a claim; returns null if the text is not one of `CLAIM_FORMS`. */
-export function parseClaim(text: string): Claim | null {
+export function parseClaim(text: string): ScenarioClaim | null {
   const [word, ...rest] = text.split(":");
   const outcome = CLAIMS.find((known) => known === word);
   const name = rest.length === 0 ? null : rest.join(":").trim();

@@ -3,7 +3,7 @@
 import { EXIT, UserError } from "../../base/errors.ts";
 import { listed } from "../../base/text/layout.ts";
 import { isFields } from "../../engine/step/pattern.ts";
-import type { Alternative, Reason, Scenario, ScenarioError } from "../../engine/step/scenario.ts";
+import type { PossibleSuccessor, Scenario, ScenarioError, StepRefusal } from "../../engine/step/scenario.ts";
 import type { Itf, ItfState, ValueDifference } from "../../engine/step/trace.ts";
 import { changesOf } from "../../report/changes.ts";
 import { format } from "../../report/itf.ts";
@@ -28,7 +28,12 @@ export function scenarioError(error: ScenarioError, { steps, initial }: Scenario
   return new UserError(code, `${place}${stepText(reason, what, after, wanted)}`);
 }
 
-function stepText(reason: Reason, what: string, after: string, wanted: Scenario["steps"][number]): string {
+function stepText(
+  reason: StepRefusal,
+  what: string,
+  after: string,
+  wanted: Scenario["steps"][number],
+): string {
   switch (reason.kind) {
     case "not-enabled": {
       if (reason.thrown !== null) return `${what}, throws ${after}: ${reason.thrown}`;
@@ -51,7 +56,7 @@ function stepText(reason: Reason, what: string, after: string, wanted: Scenario[
   }
 }
 
-function initialText(reason: Reason, initial: Scenario["initial"]): string {
+function initialText(reason: StepRefusal, initial: Scenario["initial"]): string {
   switch (reason.kind) {
     case "no-choice":
       return `initial: ${Number(initial)} is out of range; the spec has ${reason.count} initial state${reason.count === 1 ? "" : "s"}`;
@@ -61,7 +66,7 @@ function initialText(reason: Reason, initial: Scenario["initial"]): string {
       return `the recorded initial state matches no initial state of the spec: ${differsText(reason.differences)}`;
     case "ambiguous": {
       const { alternatives } = reason;
-      const [first, ...others] = alternatives as [Alternative, ...Alternative[]];
+      const [first, ...others] = alternatives as [PossibleSuccessor, ...PossibleSuccessor[]];
       const texts = others.map(
         ({ state, choice }) => `${choice.place} (${differences(first.state, state, () => true)})`,
       );
@@ -79,7 +84,7 @@ function differsText(differences: readonly ValueDifference[]): string {
   return `${texts.join("; ")}${rest}${STEPS_ONLY}`;
 }
 
-function alternativesText(alternatives: readonly Alternative[], before: ItfState | null): string {
+function alternativesText(alternatives: readonly PossibleSuccessor[], before: ItfState | null): string {
   const common = (path: string, text: string): boolean =>
     before !== null &&
     alternatives.every(({ state }) =>

@@ -5,10 +5,10 @@
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
 import { reducedNetworks } from "../../engine/ignore/ignore-off.ts";
 import {
-  type Claim,
   judge,
   runScenario,
   type Scenario,
+  type ScenarioClaim,
   ScenarioError,
   type ScenarioRun,
 } from "../../engine/step/scenario.ts";
@@ -16,7 +16,7 @@ import { Stepper } from "../../engine/step/stepper.ts";
 import { mute } from "../../sanitizer/patches/spec-console.ts";
 import type { Model } from "../../spec/model/model.ts";
 
-export interface Attempt {
+export interface ScenarioAttempt {
   readonly model: Model;
   /** Null if a step cannot be taken. */
   readonly run: ScenarioRun | null;
@@ -31,7 +31,7 @@ export interface Attempt {
 export function modelForScenario(
   preferred: Model,
   instantiate: () => Model,
-  { scenario, claim }: { readonly scenario: Scenario; readonly claim: Claim | null },
+  { scenario, claim }: { readonly scenario: Scenario; readonly claim: ScenarioClaim | null },
 ): Model {
   if (preferred.ignores.length + preferred.ignoreOff.length === 0) return preferred;
   return muted(() => {
@@ -56,7 +56,7 @@ export function modelForScenario(
 export function shortcutsForScenario(
   instantiate: (shortcutsOn: readonly string[]) => Model,
   usual: Model,
-  request: { readonly scenario: Scenario; readonly claim: Claim | null },
+  request: { readonly scenario: Scenario; readonly claim: ScenarioClaim | null },
 ): readonly string[] {
   const offered = [...usual.replayShortcuts.keys()];
   const fitsWith = (shortcuts: readonly string[]): boolean => {
@@ -81,8 +81,8 @@ export function muted<T>(work: () => T): T {
   }
 }
 
-export function attempt(model: Model, scenario: Scenario): Attempt {
-  const made = supposing((): Attempt | null => {
+export function attempt(model: Model, scenario: Scenario): ScenarioAttempt {
+  const made = supposing((): ScenarioAttempt | null => {
     try {
       return { model, run: runScenario(new Stepper(model), scenario), failsAt: Number.POSITIVE_INFINITY };
     } catch (error) {
@@ -102,7 +102,7 @@ function subsetsOf(names: readonly string[]): string[][] {
 }
 
 /** Whether to report the `unreduced` replay, which keeps ignored messages, instead of the `reduced` replay. */
-function showsMore(unreduced: ScenarioRun, reduced: ScenarioRun, claim: Claim | null): boolean {
+function showsMore(unreduced: ScenarioRun, reduced: ScenarioRun, claim: ScenarioClaim | null): boolean {
   const stepsOf = ({ trace }: ScenarioRun): string => JSON.stringify(trace.map((step) => step.arguments));
   if (stepsOf(unreduced) !== stepsOf(reduced))
     return claim !== null && judge(unreduced, claim) === null && judge(reduced, claim) !== null;

@@ -19,7 +19,7 @@ const LARGE = { states: 300_000, sets: 5000 };
 const MEMORY_BYTES_MIN = 2 ** 30;
 
 /** Returns null after an interrupt. */
-export type Test = (
+export type RunShortcutTest = (
   run: RunInfo,
   request: TestRequest,
   signal: AbortSignal | undefined,
@@ -27,7 +27,7 @@ export type Test = (
 
 export class EarlyTest {
   readonly #options: CheckedOptions;
-  readonly #test: Test;
+  readonly #test: RunShortcutTest;
   readonly #interrupt: AbortSignal | undefined;
   /** Ends the search or the test, whichever still runs. */
   readonly #end = new AbortController();
@@ -35,7 +35,7 @@ export class EarlyTest {
   #run: RunInfo | undefined;
   #result: Promise<TestResult | null> | undefined;
 
-  constructor(options: CheckedOptions, test: Test, interrupt: AbortSignal | undefined) {
+  constructor(options: CheckedOptions, test: RunShortcutTest, interrupt: AbortSignal | undefined) {
     this.#options = options;
     this.#test = test;
     this.#interrupt = interrupt;

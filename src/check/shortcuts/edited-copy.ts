@@ -7,7 +7,7 @@ import { orElse } from "../../base/errors.ts";
 import { inSpecs } from "../../base/os/packaged.ts";
 import { listed } from "../../base/text/layout.ts";
 import { quoted } from "../../report/assumptions.ts";
-import type { Declared, RunInfo } from "../../report/run-info.ts";
+import type { DeclaredModel, RunInfo } from "../../report/run-info.ts";
 
 export interface Original {
   /** The path in specs/. Projects still have copies of plain/raft.ts and plain/zab.ts, which 0.10.0 was the last to have. */
@@ -49,7 +49,7 @@ export function assumedOfCopy(run: RunInfo): string[] {
 }
 
 /** A new message shows as a new handler, or as a handler that takes any message. */
-function additionsTo({ actions, faults }: Original, own: Declared["actions"]): string[] {
+function additionsTo({ actions, faults }: Original, own: DeclaredModel["actions"]): string[] {
   return own.flatMap(({ name, takesAnyMessage }) => {
     if (!actions.includes(name) && !faults.includes(name)) return [quoted(name)];
     return takesAnyMessage ? [`the further messages of ${quoted(name)}`] : [];

@@ -8,7 +8,7 @@ import {
   type ShortcutTest,
   type UntestedShortcut,
 } from "../../report/shortcuts.ts";
-import type { ParameterValues } from "../../search/bounds/declare.ts";
+import type { ParameterAssignment } from "../../search/bounds/declare.ts";
 import { canStart, type SizedModel } from "../../search/bounds/declare.ts";
 import { AddressSpaceError } from "../../search/reserve.ts";
 import type { Spec } from "../../spec/define-spec.ts";
@@ -16,8 +16,8 @@ import { SpecError } from "../../spec/errors.ts";
 import { withShortcutsOff } from "../../spec/shortcuts/switch.ts";
 import { describeThrown } from "../errors/describe-thrown.ts";
 import {
-  type Claim,
-  type Contradiction,
+  type ClaimedResult,
+  type ClaimRefutation,
   type LimitedResult,
   runTask,
   type SampleSize,
@@ -64,15 +64,15 @@ const NARROW: TestSize = {
 };
 
 export interface TestRequest {
-  readonly parameters: ParameterValues;
-  readonly claim: Claim;
+  readonly parameters: ParameterAssignment;
+  readonly claim: ClaimedResult;
   /** The distinct states of the check; null if it did not count all of them. */
   readonly states: number | null;
   readonly isAudited: boolean;
 }
 
 /** A contradiction that appears once all of `shortcuts` are off. */
-export interface Hidden extends Contradiction, Pick<JointShortcutTest, "shortcuts" | "parameters"> {}
+export interface Hidden extends ClaimRefutation, Pick<JointShortcutTest, "shortcuts" | "parameters"> {}
 
 export interface TestResult {
   readonly tests: ShortcutTest[];
@@ -86,10 +86,10 @@ export class ModelTest {
   readonly result: TestResult = { tests: [], jointTests: [], untested: [], hidden: [] };
   readonly #spec: Spec;
   readonly #sized: SizedModel;
-  readonly #claim: Claim;
+  readonly #claim: ClaimedResult;
   readonly #shared: SharedSearches | null;
   /** The parameters that differ from those of the check. */
-  readonly #changes: ParameterValues;
+  readonly #changes: ParameterAssignment;
   /** The shortcuts that `testAll` has switched off, unless its search was complete. */
   #forPairs: readonly string[] = [];
   /** The deepest level of `testEach`. */
@@ -182,7 +182,7 @@ export class ModelTest {
     return nested.length === 0 ? off : this.#withNested([...off, ...nested]);
   }
 
-  #parametersWithout(off: readonly string[]): ParameterValues {
+  #parametersWithout(off: readonly string[]): ParameterAssignment {
     const given = this.#sized.parameters;
     return off.length === 0 ? given : withShortcutsOff(given, off);
   }

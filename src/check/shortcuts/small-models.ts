@@ -1,7 +1,7 @@
 /** Chooses the parameters with which the shortcuts of a large check are tested. No value exceeds that of the check. */
 
 import { firstByKey } from "../../base/maps.ts";
-import type { ParameterValues } from "../../search/bounds/declare.ts";
+import type { ParameterAssignment } from "../../search/bounds/declare.ts";
 import { type SizedModel, startableWith } from "../../search/bounds/declare.ts";
 import { grownBy } from "../../search/bounds/sizes.ts";
 import type { Spec } from "../../spec/define-spec.ts";
@@ -52,6 +52,6 @@ function lowered(spec: Spec, given: SizedModel, ceilingOf: Ceiling): SizedModel 
   );
 }
 
-function changed(spec: Spec, old: SizedModel, values: ParameterValues): SizedModel | null {
+function changed(spec: Spec, old: SizedModel, values: ParameterAssignment): SizedModel | null {
   return startableWith(spec, { ...old.parameters, ...values });
 }

@@ -19,8 +19,8 @@ import { switchNameOf } from "../../spec/shortcuts/switch.ts";
 import type { Bundle } from "../load/bundle.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { withoutVerdict } from "../simulate/outcome.ts";
-import type { Searched } from "../simulate/state.ts";
-import { EarlyTest, type Test } from "./early-test.ts";
+import type { FinishedSearch } from "../simulate/state.ts";
+import { EarlyTest, type RunShortcutTest } from "./early-test.ts";
 import { assumedOfCopy } from "./edited-copy.ts";
 import type { TestRequest, TestResult } from "./model-test.ts";
 import { areRecorded } from "./record.ts";
@@ -35,7 +35,7 @@ interface Check {
 
 const NO_TESTS: TestResult = { tests: [], jointTests: [], untested: [], hidden: [] };
 
-interface ObservedSearch extends Searched {
+interface ObservedSearch extends FinishedSearch {
   readonly notebook: { readonly observations: readonly Observation[] };
 }
 
@@ -124,7 +124,7 @@ export class ShortcutTester {
     }
   }
 
-  readonly #test: Test = async (run, request, stop) => {
+  readonly #test: RunShortcutTest = async (run, request, stop) => {
     const { bundling, options } = this.#check;
     if (run.shortcutsOn === undefined || options.keepsShortcuts || (await this.#recording)) return NO_TESTS;
     const limits = { workers: options.search.workers, isSearching: () => this.#isSearching, signal: stop };

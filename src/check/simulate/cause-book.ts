@@ -3,7 +3,7 @@
 import { groups } from "../../base/maps.ts";
 import type { AttemptedStep, Violation } from "../../engine/step/trace.ts";
 import { isError } from "../../report/text/verdict-text.ts";
-import type { Finding } from "../../search/methods/simulation-result.ts";
+import type { LibraryFinding } from "../../search/methods/simulation-result.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { type Alarm, causeOf, covers, type NamedStep, simplestOf } from "../../walks/causes/names.ts";
 import {
@@ -14,17 +14,17 @@ import {
   needsTrace,
 } from "../../walks/causes/traced.ts";
 import { failureName } from "../../walks/failure-names.ts";
-import type { Key } from "../options/repeat-keys.ts";
+import type { RepeatKey } from "../options/repeat-keys.ts";
 
 /** A confirmed failure, and the key of the search that repeats it. */
 export interface TracedFailure extends CausedFailure {
   readonly violation: Violation;
-  readonly key: Key;
+  readonly key: RepeatKey;
   /** The time from the start of the simulation to the confirmation. */
   readonly seconds: number;
 }
 
-export interface Naming extends Pick<KnownCauses, "listed" | "routine" | "direct"> {
+export interface CauseNaming extends Pick<KnownCauses, "listed" | "routine" | "direct"> {
   /** The rules of `watch`. They fail the simulation only if properties are selected. */
   readonly rules: readonly string[];
   readonly hasSelection: boolean;
@@ -32,9 +32,9 @@ export interface Naming extends Pick<KnownCauses, "listed" | "routine" | "direct
 
 export class CauseBook {
   readonly traced: TracedFailure[] = [];
-  readonly naming: Naming;
+  readonly naming: CauseNaming;
 
-  constructor(naming: Naming) {
+  constructor(naming: CauseNaming) {
     this.naming = naming;
   }
 
@@ -50,7 +50,7 @@ export class CauseBook {
   }
 
   /** Names the violations of a search that no walk has prepared. Returns those that need a trace, which it records. */
-  addAll(key: Key, violations: readonly Violation[], seconds: number): TracedFailure[] {
+  addAll(key: RepeatKey, violations: readonly Violation[], seconds: number): TracedFailure[] {
     const rank = (one: Violation): number =>
       2 * stepsOf(one).length + Number(this.#alarmOf(one).warning === null);
     const ordered = violations.toSorted((a, b) => rank(a) - rank(b));
@@ -94,7 +94,7 @@ export class CauseBook {
     name: string,
     traced: readonly TracedFailure[],
     commandOf: (one: TracedFailure) => string,
-  ): Finding {
+  ): LibraryFinding {
     const all = traced.toSorted((a, b) => a.cause.needs.length - b.cause.needs.length);
     const harms = all.filter(({ isWarning }) => !isWarning);
     const shown = harms.find((one) => this.fails(one)) ?? harms.at(0) ?? all[0];
@@ -135,7 +135,7 @@ export class CauseBook {
   }
 }
 
-const STATUSES: readonly Finding["status"][] = ["new", "warning", "known"];
+const STATUSES: readonly LibraryFinding["status"][] = ["new", "warning", "known"];
 
 function stepsOf({ trace, failedStep }: Violation): AttemptedStep[] {
   return [...trace.slice(1), ...(failedStep === undefined ? [] : [failedStep])];

@@ -1,8 +1,8 @@
 /** Confirms the failures of a continuing batch one after another, while its workers go on walking. */
 import { isDeepStrictEqual } from "node:util";
-import type { Candidate } from "../../walks/batch.ts";
+import type { UnconfirmedFailure } from "../../walks/batch.ts";
 import { confirm } from "./confirm.ts";
-import type { Outcome } from "./ending.ts";
+import type { StageResult } from "./ending.ts";
 import { type Suspect, suspectOf } from "./findings.ts";
 import type { SimulationState } from "./state.ts";
 
@@ -10,10 +10,10 @@ export class CauseQueue {
   readonly #state: SimulationState;
   readonly #keepsIgnored: boolean;
   /** By walk: the candidates that are being shrunk, or that wait for their confirmation. */
-  readonly #open = new Map<number, Candidate>();
+  readonly #open = new Map<number, UnconfirmedFailure>();
   readonly #ending = new AbortController();
   #confirmed: Promise<void> = Promise.resolve();
-  #outcome: Outcome = null;
+  #outcome: StageResult = null;
   #error: { readonly thrown: unknown } | null = null;
 
   constructor(state: SimulationState, keepsIgnored: boolean) {
@@ -27,11 +27,11 @@ export class CauseQueue {
   }
 
   /** The outcome of the last confirmation. */
-  get outcome(): Outcome {
+  get outcome(): StageResult {
     return this.#outcome;
   }
 
-  add(candidate: Candidate): void {
+  add(candidate: UnconfirmedFailure): void {
     this.#open.set(candidate.walk, candidate);
     this.#noteOpenFailure();
     if (candidate.route !== null) this.#confirmed = this.#confirmed.then(() => this.#confirm(candidate));
@@ -47,7 +47,7 @@ export class CauseQueue {
     if (this.#error !== null) throw this.#error.thrown;
   }
 
-  async #confirm(candidate: Candidate): Promise<void> {
+  async #confirm(candidate: UnconfirmedFailure): Promise<void> {
     if (this.signal.aborted) return;
     const state = this.#state;
     const suspect = suspectOf(candidate, this.#keepsIgnored);

@@ -3,9 +3,9 @@
 import type { SearchHooks } from "../../search/options.ts";
 import { needsTrace } from "../../walks/causes/traced.ts";
 import type { GuideKey } from "../options/repeat-keys.ts";
-import { endedBy, endedByError, type Outcome } from "./ending.ts";
+import { endedBy, endedByError, type StageResult } from "./ending.ts";
 import { type Suspect, withParameters } from "./findings.ts";
-import { type Guided, isCut, searchAlong, searchForCause, searchForWarning } from "./guided.ts";
+import { type GuidedSearches, isCut, searchAlong, searchForCause, searchForWarning } from "./guided.ts";
 import type { SimulationState } from "./state.ts";
 
 /** `suspect` must have the key of a guide. If it is confirmed and fails the simulation, its parameters stay. */
@@ -13,7 +13,7 @@ export async function confirm(
   state: SimulationState,
   suspect: Suspect,
   hooks: SearchHooks = {},
-): Promise<Outcome> {
+): Promise<StageResult> {
   const { failure, caused } = suspect;
   const key = suspect.key as GuideKey;
   if (caused !== undefined && !needsTrace(caused, state.findings.causes!.known)) {
@@ -53,7 +53,7 @@ function searchFor(
   { failure, caused }: Suspect,
   key: GuideKey,
   hooks: SearchHooks,
-): Promise<Guided> {
+): Promise<GuidedSearches> {
   if (caused !== undefined) return searchForCause(state, key, caused, hooks);
   if (state.isWarning(failure)) return searchForWarning(state, key, failure, hooks);
   return searchAlong(state, key, hooks);

@@ -3,11 +3,11 @@
 import { EXIT } from "../../base/errors.ts";
 import type { SearchFailure, SearchResult } from "../../search/result.ts";
 import { errorData } from "../errors/error-data.ts";
-import type { Searched } from "./state.ts";
+import type { FinishedSearch } from "./state.ts";
 
 /** The reason to end a simulation. `searched` supplies the counts of the report. */
-export type Ending = {
-  readonly searched: Searched;
+export type SimulationEnd = {
+  readonly searched: FinishedSearch;
 } /** The result of that search stands: a verdict, an error or a limit. */ & (
   | { readonly by: "search" }
   /** A limit or an interrupt has stopped other work, so no property holds. */
@@ -17,9 +17,9 @@ export type Ending = {
 );
 
 /** Null lets the simulation continue. */
-export type Outcome = Ending | null;
+export type StageResult = SimulationEnd | null;
 
-export function endedBy(searched: Searched): Ending {
+export function endedBy(searched: FinishedSearch): SimulationEnd {
   return { by: "search", searched };
 }
 
@@ -29,11 +29,15 @@ const KIND_OF_CODE: ReadonlyMap<number, SearchFailure["kind"]> = new Map([
   [EXIT.internal, "internal"],
 ]);
 
-export function endedByThrow(searched: Searched, error: unknown): Ending {
+export function endedByThrow(searched: FinishedSearch, error: unknown): SimulationEnd {
   const { code, message, stack } = errorData(error);
   return endedByError(searched, KIND_OF_CODE.get(code) ?? "spec", stack ?? message);
 }
 
-export function endedByError(searched: Searched, kind: SearchFailure["kind"], message: string): Ending {
+export function endedByError(
+  searched: FinishedSearch,
+  kind: SearchFailure["kind"],
+  message: string,
+): SimulationEnd {
   return { by: "error", searched, stopped: null, failure: { kind, message, action: null, location: null } };
 }

@@ -11,7 +11,7 @@ import type { PropertyResult, SearchResult } from "../../search/result.ts";
 import { isTargeted, selectedAmong } from "../../spec/selection.ts";
 import { isExhaustive } from "./outcome.ts";
 
-export interface Simulated {
+export interface SimulationEvidence {
   readonly options: SearchOptions;
   readonly deadlockChecked: boolean;
   readonly hasAssertions: boolean;
@@ -32,7 +32,7 @@ export function skipsNothing(result: SearchResult): boolean {
 }
 
 /** Returns why a simulation that found nothing must not count as a pass; null if it may. */
-export function missingEvidence(result: SearchResult, simulated: Simulated): string | null {
+export function missingEvidence(result: SearchResult, simulated: SimulationEvidence): string | null {
   const { options, deadlockChecked, hasAssertions, varies, steps, checked, full } = simulated;
   const needsWalks = full === null || (varies && isOutOfTime(result, options));
   if (steps === 0 && needsWalks) return whyNoWalk(result, options);

@@ -1,5 +1,5 @@
 /** Adds up the reports of the bug finder's tracks. */
-import type { ParameterValues } from "../../search/bounds/declare.ts";
+import type { ParameterAssignment } from "../../search/bounds/declare.ts";
 import type {
   FinderCoverage,
   FinderMethod,
@@ -13,7 +13,7 @@ export class FinderTotals {
   foundBy: FinderMethod | undefined;
   /** For each batch: the last report of each track. */
   readonly #batches: Map<number, TrackReport>[] = [];
-  readonly #failingModels: ParameterValues[] = [];
+  readonly #failingModels: ParameterAssignment[] = [];
 
   /** Returns the number of the earlier batches. */
   beginBatch(): number {

@@ -1,11 +1,11 @@
 /** Runs the bug finder (walks/finder) as a batch of the workers, and confirms its failures. */
 import type { WalkBatchKind } from "../../search/methods/search-kind.ts";
 import { isTargeted } from "../../spec/selection.ts";
-import type { Candidate, WalkReport } from "../../walks/batch.ts";
+import type { UnconfirmedFailure, WalkReport } from "../../walks/batch.ts";
 import { TRACKS_MAX } from "../../walks/finder/order.ts";
 import { BatchEnds } from "./batch-ends.ts";
 import { confirm } from "./confirm.ts";
-import type { Outcome } from "./ending.ts";
+import type { StageResult } from "./ending.ts";
 import { suspectOf } from "./findings.ts";
 import { searchWith } from "./one-search.ts";
 import type { SimulationState } from "./state.ts";
@@ -21,7 +21,7 @@ export async function findUntil(
   state: SimulationState,
   until: number,
   workMax: number | null = null,
-): Promise<Outcome> {
+): Promise<StageResult> {
   while (canFind(state) && state.unexpected === null && state.seconds < until) {
     const { outcome, hasFailure } = await findOnce(state, until, workMax);
     if (outcome !== null || !hasFailure) return outcome;
@@ -33,7 +33,7 @@ async function findOnce(
   state: SimulationState,
   until: number,
   workMax: number | null,
-): Promise<{ readonly outcome: Outcome; readonly hasFailure: boolean }> {
+): Promise<{ readonly outcome: StageResult; readonly hasFailure: boolean }> {
   const { finder } = state.totals;
   const keepsIgnored = state.ignoreOff !== undefined;
   const [claims, progress] = [new SharedArrayBuffer(4 * TRACKS_MAX), new SharedArrayBuffer(4 * TRACKS_MAX)];
@@ -63,20 +63,20 @@ async function findOnce(
 /** The walks must get their chance to find the failure that a check expects. Any other failure waits until they have ended. */
 function isUnexpected(
   { options: { expect, search }, totals }: SimulationState,
-  { failure }: Candidate,
+  { failure }: UnconfirmedFailure,
 ): boolean {
   if (expect?.outcome !== "violated" || search.keepGoing) return false;
   return expect.name === null ? !totals.scope.checked.includes(failure) : failure !== expect.name;
 }
 
 /** Confirms the failure that has waited, if there is one. */
-export async function confirmUnexpected(state: SimulationState): Promise<Outcome> {
+export async function confirmUnexpected(state: SimulationState): Promise<StageResult> {
   const { unexpected } = state;
   state.unexpected = null;
   return unexpected && confirmCandidate(state, unexpected);
 }
 
-async function confirmCandidate(state: SimulationState, candidate: Candidate): Promise<Outcome> {
+async function confirmCandidate(state: SimulationState, candidate: UnconfirmedFailure): Promise<StageResult> {
   const knownCount = state.findings.names.length;
   const outcome = await confirm(state, suspectOf(candidate, state.ignoreOff !== undefined));
   if (state.findings.names.length > knownCount) state.totals.finder.foundBy = candidate.method;

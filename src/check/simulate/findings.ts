@@ -1,28 +1,28 @@
 /** The failures that a simulation has found, and the keys that repeat them. */
 
 import type { Violation } from "../../engine/step/trace.ts";
-import type { ParameterValues } from "../../search/bounds/declare.ts";
-import { type Candidate, type Holding, holdingWith } from "../../walks/batch.ts";
+import type { ParameterAssignment } from "../../search/bounds/declare.ts";
+import { type Holding, holdingWith, type UnconfirmedFailure } from "../../walks/batch.ts";
 import type { CausedFailure } from "../../walks/causes/traced.ts";
 import { failureName } from "../../walks/failure-names.ts";
 import { withValues } from "../options/changes.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { withoutVary, withSelection } from "../options/options.ts";
-import { type Key, keysText } from "../options/repeat-keys.ts";
+import { keysText, type RepeatKey } from "../options/repeat-keys.ts";
 import type { CauseBook, TracedFailure } from "./cause-book.ts";
 
 /** A failure that has no confirmed trace yet. */
 export interface Suspect {
   readonly failure: string;
-  readonly key: Key;
+  readonly key: RepeatKey;
   /** The parameters that the key needs instead of the given ones. */
-  readonly parameters: ParameterValues;
+  readonly parameters: ParameterAssignment;
   /** Set if a worker has named the failure's cause. */
   readonly caused?: CausedFailure;
 }
 
 /** `keepsIgnored`: whether all walks of the candidate's batch kept the messages that `m.ignore` drops. */
-export function suspectOf({ walk, failure, route }: Candidate, keepsIgnored: boolean): Suspect {
+export function suspectOf({ walk, failure, route }: UnconfirmedFailure, keepsIgnored: boolean): Suspect {
   if (route === null) return { failure, key: { walk, keepsIgnored }, parameters: {} };
   return {
     failure,
@@ -40,12 +40,12 @@ export function suspectOf({ walk, failure, route }: Candidate, keepsIgnored: boo
 export interface Tolerated {
   readonly violation: Violation;
   /** The values of all parameters. With `--vary`, they may differ from the given ones. */
-  readonly parameters: ParameterValues;
+  readonly parameters: ParameterAssignment;
   /** The options of a command that repeats the stall, and fails. */
   readonly repeating: CheckedOptions;
 }
 
-export class Findings {
+export class SimulationFindings {
   violations: Violation[] = [];
   tolerated: Tolerated[] = [];
   suspect: Suspect | null = null;
@@ -53,7 +53,7 @@ export class Findings {
   waiting: readonly Suspect[] = [];
   /** Set if the simulation reports each cause separately. `violations` then lacks those that do not fail the simulation. */
   causes: CauseBook | null = null;
-  readonly #keys: Key[] = [];
+  readonly #keys: RepeatKey[] = [];
 
   /** The names of the confirmed failures. */
   get names(): string[] {
@@ -89,7 +89,7 @@ export class Findings {
   }
 
   /** Records the new violations of the search that `key` names. Returns whether there are any. */
-  add(key: Key, violations: readonly Violation[], seconds: number): boolean {
+  add(key: RepeatKey, violations: readonly Violation[], seconds: number): boolean {
     if (this.causes !== null) {
       const traced = this.causes.addAll(key, violations, seconds);
       for (const one of traced) this.#note(one);
@@ -103,7 +103,12 @@ export class Findings {
   }
 
   /** Records a stall or a warning that the guided search with `key` has found, with the options `searched`. */
-  tolerate(violation: Violation, key: Key, searched: CheckedOptions, parameters: ParameterValues): void {
+  tolerate(
+    violation: Violation,
+    key: RepeatKey,
+    searched: CheckedOptions,
+    parameters: ParameterAssignment,
+  ): void {
     const given = withoutVary(searched.given);
     const repeating = {
       ...searched,
@@ -157,7 +162,7 @@ export class Findings {
   }
 }
 
-export function withParameters(options: CheckedOptions, values: ParameterValues): CheckedOptions {
+export function withParameters(options: CheckedOptions, values: ParameterAssignment): CheckedOptions {
   const parameters = withValues(options.parameters, values);
   return { ...options, varies: false, hasOtherParameters: true, parameters };
 }

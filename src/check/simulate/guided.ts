@@ -9,17 +9,17 @@ import { selectedAmong } from "../../spec/selection.ts";
 import type { CausedFailure } from "../../walks/causes/traced.ts";
 import { failureName, NO_CRASH } from "../../walks/failure-names.ts";
 import type { GuideKey } from "../options/repeat-keys.ts";
-import { endedBy, type Outcome } from "./ending.ts";
+import { endedBy, type StageResult } from "./ending.ts";
 import { record, type SearchChanges, searchWith } from "./one-search.ts";
 import { withoutVerdict, withViolations } from "./outcome.ts";
 import { decideStall } from "./stall-search.ts";
-import type { Searched, SimulationState } from "./state.ts";
+import type { FinishedSearch, SimulationState } from "./state.ts";
 
-export interface Guided {
+export interface GuidedSearches {
   /** "tolerated": a stall or a warning that does not fail the simulation. "refuted": a stall whose property holds. */
   readonly shows: "failure" | "tolerated" | "refuted" | "nothing";
-  readonly guided: Searched;
-  readonly outcome: Outcome;
+  readonly guided: FinishedSearch;
+  readonly outcome: StageResult;
 }
 
 /** Returns whether an error or a limit has ended a guided search before the end of its path. */
@@ -43,7 +43,7 @@ export async function searchAlong(
   state: SimulationState,
   key: GuideKey,
   hooks: SearchHooks = {},
-): Promise<Guided> {
+): Promise<GuidedSearches> {
   const { findings } = state;
   const { searched, stuck, isRefuted } = await followAndDecide(state, key, hooks);
   const isTolerated = stuck !== undefined && state.tolerates(failureName(stuck));
@@ -58,7 +58,7 @@ export async function searchAlong(
 }
 
 interface FollowedRoute {
-  readonly searched: Searched;
+  readonly searched: FinishedSearch;
   /** The lasso or stall that the progress test has found on the path. */
   readonly stuck: Violation | undefined;
 }
@@ -86,7 +86,7 @@ async function followPath(
 ): Promise<FollowedRoute> {
   const reported: Violation[] = [];
   const onStuck = (violation: Violation): void => void reported.push(violation);
-  const search = (): Promise<Searched> =>
+  const search = (): Promise<FinishedSearch> =>
     searchWith(state, { ...guided, ...withRules(state) }, state.confirmUntil, { ...hooks, onStuck });
   const isFirst = state.latest === null;
   let searched = await search();
@@ -111,7 +111,11 @@ function survives({ property }: Violation, found: SearchResult): boolean {
   return !isCut(found) && found.violations.every((one) => !isOfProperty(one, property));
 }
 
-function withStuck({ found, loadedInfo }: Searched, violation: Violation, seed: number): Searched {
+function withStuck(
+  { found, loadedInfo }: FinishedSearch,
+  violation: Violation,
+  seed: number,
+): FinishedSearch {
   const sampled = { ...withoutVerdict(found, null), sampled: { width: 1, seed } };
   return { found: withViolations(sampled, [...found.violations, violation]), loadedInfo };
 }
@@ -122,7 +126,7 @@ export async function searchForWarning(
   key: GuideKey,
   name: string,
   hooks: SearchHooks,
-): Promise<Guided> {
+): Promise<GuidedSearches> {
   const { latest } = state;
   const changes = { ...guidedBy(state, key), properties: [name], keepGoing: false };
   const guided = await searchWith(state, changes, state.confirmUntil, hooks);
@@ -139,7 +143,7 @@ export async function searchForCause(
   key: GuideKey,
   caused: CausedFailure,
   hooks: SearchHooks,
-): Promise<Guided> {
+): Promise<GuidedSearches> {
   const { findings, latest, widest } = state;
   const known = findings.known.filter((name) => name !== caused.failure);
   const changes = { ...guidedBy(state, key, known), properties: [propertyOf(state, caused.failure)] };

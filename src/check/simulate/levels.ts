@@ -2,11 +2,11 @@
 
 import type { SampleKind } from "../../search/methods/search-kind.ts";
 import type { DepthKey, SampleKey } from "../options/repeat-keys.ts";
-import type { Outcome } from "./ending.ts";
+import type { StageResult } from "./ending.ts";
 import { skipsNothing } from "./evidence.ts";
 import { record, searchWith } from "./one-search.ts";
 import { isExhaustive } from "./outcome.ts";
-import { type Searched, type SimulationState, WIDTH_MIN } from "./state.ts";
+import { type FinishedSearch, type SimulationState, WIDTH_MIN } from "./state.ts";
 
 /** The first search ends at a level of more states than this. It is slow, because the audit tests all first evaluations. */
 const NARROW_WIDTH = 100;
@@ -18,7 +18,7 @@ export const WIDENING = 4;
 type LevelLimits = Pick<SampleKind, "widthMax"> & { readonly statesMax?: number };
 
 /** Runs the first search, which is exhaustive and ends at the first wide level. */
-export async function searchNarrowLevels(state: SimulationState): Promise<Outcome> {
+export async function searchNarrowLevels(state: SimulationState): Promise<StageResult> {
   const narrow = { widthMax: NARROW_WIDTH };
   const { searched, outcome } = await searchLevels(state, { width: WIDTH_MIN }, state.secondsMax, narrow);
   state.widest = searched;
@@ -33,7 +33,7 @@ export async function sampleLevels(
   width: number,
   until: number,
   limits: LevelLimits = {},
-): Promise<Outcome> {
+): Promise<StageResult> {
   const { searched, outcome } = await searchLevels(state, sampleKey(state, width), until, limits);
   const { stopped, states, memory, properties } = searched.found;
   // A search whose workers were terminated has no results for the properties.
@@ -63,7 +63,7 @@ export async function searchLevels(
   key: SampleKey,
   until: number,
   { statesMax, ...limit }: LevelLimits = {},
-): Promise<{ readonly searched: Searched; readonly outcome: Outcome }> {
+): Promise<{ readonly searched: FinishedSearch; readonly outcome: StageResult }> {
   const { findings } = state;
   const task: SampleKind = { name: "sample", ...key, seed: state.seed, ...limit };
   const changes = { task, ...(statesMax !== undefined && { statesMax }) };
@@ -85,7 +85,7 @@ export async function searchLevels(
 }
 
 /** Runs the exhaustive search that a key of 0.10.0 or earlier names, and records its findings. */
-export async function searchToDepth(state: SimulationState, key: DepthKey): Promise<Outcome> {
+export async function searchToDepth(state: SimulationState, key: DepthKey): Promise<StageResult> {
   const changes = { depthMax: key.depth, statesMax: null };
   return record(state, key, await searchWith(state, changes, state.secondsMax));
 }

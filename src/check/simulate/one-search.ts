@@ -6,10 +6,10 @@ import { EXIT_BOUND, type SearchResult } from "../../search/result.ts";
 import { TLA_DECLARATION } from "../../search/spec-calls.ts";
 import { isByName } from "../../spec/selection.ts";
 import type { CheckedOptions } from "../options/options.ts";
-import type { Key } from "../options/repeat-keys.ts";
+import type { RepeatKey } from "../options/repeat-keys.ts";
 import { CauseBook } from "./cause-book.ts";
-import { endedBy, type Outcome } from "./ending.ts";
-import type { Searched, SimulationState } from "./state.ts";
+import { endedBy, type StageResult } from "./ending.ts";
+import type { FinishedSearch, SimulationState } from "./state.ts";
 
 /** Without a task, the search expands whole levels, so that its counts do not depend on the timing of its workers. */
 export type SearchChanges = Partial<Omit<SearchOptions, "plan">>;
@@ -20,7 +20,7 @@ export async function searchWith(
   changes: SearchChanges,
   until: number,
   hooks: SearchHooks = {},
-): Promise<Searched> {
+): Promise<FinishedSearch> {
   const { options } = state;
   const search = {
     ...options.search,
@@ -56,7 +56,7 @@ function planOfSearch({ asked }: Plan, { task }: SearchChanges): Plan {
 }
 
 /** Each search loads the spec again. An earlier load has returned, so a limit that interrupts this one is only a limit. */
-function withoutSlowLoad(searched: Searched): Searched {
+function withoutSlowLoad(searched: FinishedSearch): FinishedSearch {
   if (searched.found.stopped?.unended !== TLA_DECLARATION) return searched;
   const { unended, message, ...rest } = searched.found.stopped;
   const stopped = { ...rest, message: message.replace(`, because ${unended} did not return`, "") };
@@ -64,7 +64,10 @@ function withoutSlowLoad(searched: Searched): Searched {
 }
 
 /** Returns null unless the simulation continues after a violation of a library. */
-function causeBookFor({ search, known = [] }: CheckedOptions, { loadedInfo }: Searched): CauseBook | null {
+function causeBookFor(
+  { search, known = [] }: CheckedOptions,
+  { loadedInfo }: FinishedSearch,
+): CauseBook | null {
   if (!search.keepGoing || loadedInfo?.implementation === undefined) return null;
   const { routine, direct, rules } = loadedInfo.implementation;
   return new CauseBook({
@@ -77,7 +80,7 @@ function causeBookFor({ search, known = [] }: CheckedOptions, { loadedInfo }: Se
 }
 
 /** Records the findings of the search that a key names. */
-export function record(state: SimulationState, key: Key, searched: Searched): Outcome {
+export function record(state: SimulationState, key: RepeatKey, searched: FinishedSearch): StageResult {
   const { findings, totals } = state;
   const { violations, properties, unconfirmed } = searched.found;
   if (findings.add(key, violations, state.seconds)) state.settleSuspect();

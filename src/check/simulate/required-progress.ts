@@ -2,10 +2,10 @@
 import { listed } from "../../base/text/layout.ts";
 import { obstacleInWords } from "../../report/text/simulation-text.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";
-import type { Searched, SimulationState } from "./state.ts";
+import type { FinishedSearch, SimulationState } from "./state.ts";
 
 /** TLA+ specs and real libraries get no progress test. */
-export function hasProgressTest({ loadedInfo }: Searched): boolean {
+export function hasProgressTest({ loadedInfo }: FinishedSearch): boolean {
   return loadedInfo?.implementation === undefined && loadedInfo?.declared.notation === undefined;
 }
 

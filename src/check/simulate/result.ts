@@ -7,12 +7,12 @@ import type { SearchResult } from "../../search/result.ts";
 import { failureName } from "../../walks/failure-names.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import type { CauseBook } from "./cause-book.ts";
-import type { Outcome } from "./ending.ts";
+import type { StageResult } from "./ending.ts";
 import { missingEvidence } from "./evidence.ts";
 import type { Tolerated } from "./findings.ts";
 import { isExhaustive, spentBudgets, withoutVerdict, withViolations } from "./outcome.ts";
 import { missingProgress } from "./required-progress.ts";
-import { type Searched, type SimulationState, WIDTH_MIN } from "./state.ts";
+import { type FinishedSearch, type SimulationState, WIDTH_MIN } from "./state.ts";
 
 const NOTHING_FOUND = {
   by: "sample",
@@ -20,7 +20,7 @@ const NOTHING_FOUND = {
   growing: "",
 } as const;
 
-export interface Simulated extends Searched {
+export interface FinishedSimulation extends FinishedSearch {
   /** The options of a command that gives the same result. */
   readonly repeating: CheckedOptions;
   readonly tolerated: readonly Tolerated[];
@@ -28,7 +28,7 @@ export interface Simulated extends Searched {
   readonly causes: CauseBook | null;
 }
 
-export function resultOf(state: SimulationState, ending: Outcome): Simulated {
+export function resultOf(state: SimulationState, ending: StageResult): FinishedSimulation {
   const { options, findings, totals } = state;
   const deciding = ending?.searched ?? state.widest!;
   const { unconfirmed: _, ...searched } = resultAtEnd(state, ending);
@@ -61,7 +61,7 @@ export function resultOf(state: SimulationState, ending: Outcome): Simulated {
 }
 
 /** Returns the result of the last or the widest search, with the verdict that the ending allows. */
-function resultAtEnd({ widest, totals }: SimulationState, ending: Outcome): SearchResult {
+function resultAtEnd({ widest, totals }: SimulationState, ending: StageResult): SearchResult {
   const { found } = ending?.searched ?? widest!;
   if (ending === null) {
     const hasSkipped = totals.sum.walks > 0 || found.sampled !== undefined;

@@ -5,7 +5,7 @@
  * With `--vary`, both kinds of limit give the same order: a few walks, the finder, and then walks and samples
  * in turn. Without a time limit, the finder takes no steps from the walks' budget.
  */
-import type { Outcome } from "./ending.ts";
+import type { StageResult } from "./ending.ts";
 import { canFind, confirmUnexpected, findUntil } from "./finder.ts";
 import { sampleLevels, WIDENING } from "./levels.ts";
 import type { SimulationState } from "./state.ts";
@@ -55,7 +55,7 @@ const OUTGROWN_WALKS_MIN = 8;
 /** On a library, a sample that cannot end gets this share of `--max-states`. Each of its states costs about one step of a walk. */
 const ENDLESS_SAMPLE_SHARE = 0.05;
 
-export async function alternate(state: SimulationState): Promise<Outcome> {
+export async function alternate(state: SimulationState): Promise<StageResult> {
   const ending = await (state.options.search.secondsMax === null
     ? alternateByStates(state)
     : alternateByTime(state));
@@ -66,7 +66,7 @@ export async function alternate(state: SimulationState): Promise<Outcome> {
  * With `--vary`, no search gives a verdict, so the finder comes first. But a check may expect a failure that
  * the walks find.
  */
-async function alternateByStates(state: SimulationState): Promise<Outcome> {
+async function alternateByStates(state: SimulationState): Promise<StageResult> {
   const isFinderFirst = state.options.varies === true && !state.expectsFailure;
   const early = isFinderFirst ? await openAndFind(state) : null;
   if (early !== null) return early;
@@ -82,7 +82,7 @@ async function alternateByStates(state: SimulationState): Promise<Outcome> {
   return isFinderFirst ? null : findWithin(state, state.totals.stateCount);
 }
 
-async function openAndFind(state: SimulationState): Promise<Outcome> {
+async function openAndFind(state: SimulationState): Promise<StageResult> {
   return (await open(state, state.secondsMax)) ?? findWithin(state, statesOfFinder(state, CYCLE_STATES));
 }
 
@@ -99,7 +99,7 @@ async function findWithin(
   state: SimulationState,
   states: number,
   until = state.secondsMax,
-): Promise<Outcome> {
+): Promise<StageResult> {
   if (states < FINDER_STATES_MIN[state.raisesLimits ? "raised" : "fixed"]) return null;
   return findUntil(state, until, Number.isFinite(states) ? states * shareOfFinder(state).work : null);
 }
@@ -111,17 +111,17 @@ function shareOfFinder(state: SimulationState): { readonly time: number; readonl
 }
 
 /** Takes the few walks that come before the finder, at most until the time `end`. */
-function open(state: SimulationState, end: number): Promise<Outcome> {
+function open(state: SimulationState, end: number): Promise<StageResult> {
   return walkUntil(state, { until: end, untilStates: OPENING_STATES });
 }
 
 /** Walks until all walks have visited `states` states, or to the end of their budget if no search waits. */
-function walkByStates(state: SimulationState, states: number): Promise<Outcome> {
+function walkByStates(state: SimulationState, states: number): Promise<StageResult> {
   const isAwaited = state.width !== null || canFind(state);
   return walkUntil(state, { until: state.secondsMax, ...(isAwaited && { untilStates: states }) });
 }
 
-async function alternateByTime(state: SimulationState): Promise<Outcome> {
+async function alternateByTime(state: SimulationState): Promise<StageResult> {
   for (let seconds = CYCLE_SECONDS; hasWork(state); seconds *= 2) {
     const end = Math.min(state.seconds + seconds, state.secondsMax);
     const outcome = (await beginWithFinder(state, end)) ?? (await runCycle(state, end - state.seconds));
@@ -131,7 +131,7 @@ async function alternateByTime(state: SimulationState): Promise<Outcome> {
 }
 
 /** `end` is the end of the cycle. */
-async function beginWithFinder(state: SimulationState, end: number): Promise<Outcome> {
+async function beginWithFinder(state: SimulationState, end: number): Promise<StageResult> {
   if (!state.options.varies || !mayHaveFinder(state)) return null;
   const opening = await open(state, end);
   const { time } = state.expectsFailure ? FINDER_SHARE.besideWalks : shareOfFinder(state);
@@ -146,7 +146,11 @@ function mayHaveFinder(state: SimulationState): boolean {
 }
 
 /** Walks until the time `until`, unless they become stale. The finder takes the second part of that time. */
-async function walkAndFind(state: SimulationState, until: number, endsIfStale: boolean): Promise<Outcome> {
+async function walkAndFind(
+  state: SimulationState,
+  until: number,
+  endsIfStale: boolean,
+): Promise<StageResult> {
   if (state.options.varies || !mayHaveFinder(state)) return walkUntil(state, { until, endsIfStale });
   const middle = until - FINDER_SHARE.fixed.time * (until - state.seconds);
   const outcome = await walkUntil(state, { until: middle, endsIfStale });
@@ -182,7 +186,7 @@ function isLargerThanWalks({ totals }: SimulationState): boolean {
  * While the model of a library seems larger than the walks, the sample waits for them. If that is still so when they have
  * spent `--max-states`, no sample can end within that limit. But a check may expect a failure that the sample finds.
  */
-async function sampleByStates(state: SimulationState): Promise<Outcome> {
+async function sampleByStates(state: SimulationState): Promise<StageResult> {
   if (!wantsSample(state)) return null;
   if (!isLargerThanWalks(state) || state.expectsFailure)
     return sampleLevels(state, state.width!, state.secondsMax);
@@ -203,7 +207,7 @@ interface Cycle {
   readonly end: number;
 }
 
-async function runCycle(state: SimulationState, seconds: number): Promise<Outcome> {
+async function runCycle(state: SimulationState, seconds: number): Promise<StageResult> {
   if (!hasWork(state)) return null;
   // Each batch starts new driver processes, and levels are slow on a library. So only stale walks give way to them.
   const isFirstOnLibrary = isOnLibrary(state) && state.nextWalk === 0;
@@ -217,7 +221,7 @@ async function runCycle(state: SimulationState, seconds: number): Promise<Outcom
   );
 }
 
-async function sampleUntil(state: SimulationState, until: number): Promise<Outcome> {
+async function sampleUntil(state: SimulationState, until: number): Promise<StageResult> {
   while (state.width !== null && state.seconds < until) {
     const outcome = await sampleLevels(state, state.width, until);
     if (outcome !== null) return outcome;

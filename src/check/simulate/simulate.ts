@@ -13,12 +13,12 @@
 
 import { MODEL_OF } from "../../spec/variants/former-models.ts";
 import type { CheckedOptions } from "../options/options.ts";
-import type { Key } from "../options/repeat-keys.ts";
+import type { RepeatKey } from "../options/repeat-keys.ts";
 import { withModelOf } from "../stored-searches/upgrade/former-model.ts";
-import { endedBy, endedByThrow, type Outcome } from "./ending.ts";
+import { endedBy, endedByThrow, type StageResult } from "./ending.ts";
 import { searchAlong } from "./guided.ts";
 import { searchLevels, searchNarrowLevels, searchToDepth } from "./levels.ts";
-import { resultOf, type Simulated } from "./result.ts";
+import { type FinishedSimulation, resultOf } from "./result.ts";
 import { alternate } from "./schedule.ts";
 import { type Search, type SimulationHooks, SimulationState } from "./state.ts";
 import { finishProgressTests, repeatWalkKey, walkBeyondBounds, walkForOtherCauses } from "./walks.ts";
@@ -31,7 +31,7 @@ export async function simulate(
   seed: number,
   hooks: SimulationHooks,
   search: Search,
-): Promise<Simulated> {
+): Promise<FinishedSimulation> {
   const state = new SimulationState(options, seed, hooks, search);
   const startGrace = (): void => void setTimeout(() => state.graceOver.abort(), CONFIRM_GRACE_MS).unref();
   hooks.signal?.addEventListener("abort", startGrace);
@@ -48,7 +48,7 @@ export async function simulate(
 }
 
 /** Runs the stages until one returns an ending. Returns null if the time or the budget of states runs out first. */
-async function runStages(state: SimulationState): Promise<Outcome> {
+async function runStages(state: SimulationState): Promise<StageResult> {
   const ending = (await searchNarrowLevels(state)) ?? (await alternate(state));
   if (ending === null) return finishProgressTests(state);
   // Walks may still find more than a search that has covered the model.
@@ -56,13 +56,13 @@ async function runStages(state: SimulationState): Promise<Outcome> {
 }
 
 /** Each search loads the spec again. That fails if a driver no longer starts, and must not hide a finding. */
-function afterThrow({ latest, findings }: SimulationState, error: unknown): Outcome {
+function afterThrow({ latest, findings }: SimulationState, error: unknown): StageResult {
   if (latest === null || findings.isEmpty) throw error;
   return endedByThrow(latest, error);
 }
 
 /** Runs the searches that `--repeat` names. If they find nothing new, as after a repair, the simulation runs as usual. */
-async function repeat(state: SimulationState): Promise<Outcome> {
+async function repeat(state: SimulationState): Promise<StageResult> {
   const { options, findings } = state;
   if (options.repeat === undefined) return null;
   for (const key of options.repeat) {
@@ -75,7 +75,7 @@ async function repeat(state: SimulationState): Promise<Outcome> {
 }
 
 /** A key does not name its release. So keys that have found nothing get a try on each former model of the spec. */
-async function repeatOnFormerModels(state: SimulationState): Promise<Simulated | null> {
+async function repeatOnFormerModels(state: SimulationState): Promise<FinishedSimulation | null> {
   const run = state.latest?.loadedInfo;
   if (!state.isNotRepeated || run == null || Object.hasOwn(run.parameters, MODEL_OF)) return null;
   for (const release of run.formerModels ?? []) {
@@ -86,7 +86,7 @@ async function repeatOnFormerModels(state: SimulationState): Promise<Simulated |
   return null;
 }
 
-async function repeatKey(state: SimulationState, key: Key): Promise<Outcome> {
+async function repeatKey(state: SimulationState, key: RepeatKey): Promise<StageResult> {
   if ("width" in key) return (await searchLevels(state, key, state.secondsMax)).outcome;
   if ("depth" in key) return searchToDepth(state, key);
   if ("guide" in key) return (await searchAlong(state, key)).outcome;

@@ -4,10 +4,10 @@ import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchHooks, SearchOptions } from "../../search/options.ts";
 import type { FoundFailure, SearchResult } from "../../search/result.ts";
 import { isTargeted } from "../../spec/selection.ts";
-import { type Candidate, type Holding, holdingWith, type SeenHashes } from "../../walks/batch.ts";
+import { type Holding, holdingWith, type SeenHashes, type UnconfirmedFailure } from "../../walks/batch.ts";
 import { isStallName } from "../../walks/failure-names.ts";
 import type { CheckedOptions } from "../options/options.ts";
-import { Findings, type Suspect } from "./findings.ts";
+import { SimulationFindings, type Suspect } from "./findings.ts";
 import { WalkTotals } from "./totals.ts";
 
 /** The width of the first sample. */
@@ -20,7 +20,7 @@ const CONFIRM_SECONDS_MIN = 60;
 const SEEN_BYTES = 2 ** 24;
 
 /** One finished search. `loadedInfo` is null if the search ended before it had loaded the spec. */
-export interface Searched {
+export interface FinishedSearch {
   readonly found: SearchResult;
   readonly loadedInfo: RunInfo | null;
 }
@@ -30,7 +30,7 @@ export type Search = (
   options: CheckedOptions,
   hooks: SearchHooks,
   search: SearchOptions,
-) => Promise<Searched>;
+) => Promise<FinishedSearch>;
 
 export interface Failing extends Pick<FoundFailure, "name" | "stage"> {
   /** The options of a command that repeats all failures so far. */
@@ -49,7 +49,7 @@ export class SimulationState {
   readonly hooks: SimulationHooks;
   readonly search: Search;
   readonly totals = new WalkTotals();
-  readonly findings = new Findings();
+  readonly findings = new SimulationFindings();
   readonly seen: SeenHashes = {
     values: new SharedArrayBuffer(SEEN_BYTES),
     states: new SharedArrayBuffer(SEEN_BYTES),
@@ -59,9 +59,9 @@ export class SimulationState {
   #startedAt = performance.now();
 
   /** The most recent search, of any kind. */
-  latest: Searched | null = null;
+  latest: FinishedSearch | null = null;
   /** The widest search of levels so far. It supplies the counts if nothing is found. */
-  widest: Searched | null = null;
+  widest: FinishedSearch | null = null;
   /** A search of levels that has skipped no state. */
   full: SearchResult | null = null;
   /** The width of the next search of levels; null if there will be none. */
@@ -70,7 +70,7 @@ export class SimulationState {
   raisesLimits = false;
   nextWalk = 0;
   /** A failure of the bug finder that is not the one which the check expects; see finder.ts. */
-  unexpected: Candidate | null = null;
+  unexpected: UnconfirmedFailure | null = null;
   /** See the fields of `WalkBatch` with these names. */
   readonly holding: Holding[] = [];
   readonly refuted = new Set<string>();
@@ -142,7 +142,7 @@ export class SimulationState {
   }
 
   /** Records the properties that hold in a search, and withdraws their stalls. Returns their names. */
-  noteHolding({ found, loadedInfo }: Searched): string[] {
+  noteHolding({ found, loadedInfo }: FinishedSearch): string[] {
     const holding = found.properties
       .filter(({ verdict }) => found.failure === null && (verdict === "holds" || verdict === "vacuous"))
       .map(({ name }) => ({ property: name, parameters: loadedInfo?.parameters ?? {} }));

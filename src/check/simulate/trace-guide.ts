@@ -10,7 +10,7 @@ import type { Model } from "../../spec/model/model.ts";
 import { guideOf } from "../../walks/guide.ts";
 import type { Ids } from "../../walks/model-steps.ts";
 import { keepMessages, ModelSystem } from "../../walks/model-system.ts";
-import type { Path } from "../../walks/system.ts";
+import type { WalkTrace } from "../../walks/system.ts";
 import { failingPathAlong, pathsAlong } from "../../walks/trace-paths.ts";
 import type { GuideKey } from "../options/repeat-keys.ts";
 
@@ -27,7 +27,7 @@ export function guideAlong(model: Model, failure: Violation, hadIgnored: boolean
     deadlock: kind === "deadlock",
     known: [],
   });
-  const keyOf = (path: Path<Ids>): GuideKey => ({ guide: guideOf(system, path), keepsIgnored });
+  const keyOf = (path: WalkTrace<Ids>): GuideKey => ({ guide: guideOf(system, path), keepsIgnored });
   if (isOfLiveness) {
     const [path] = pathsAlong(system, failure);
     return path === undefined ? null : { ...keyOf(path), testsProgress: true };

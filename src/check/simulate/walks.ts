@@ -8,11 +8,11 @@ import type { WalkKey } from "../options/repeat-keys.ts";
 import { BatchEnds } from "./batch-ends.ts";
 import { CauseQueue } from "./cause-queue.ts";
 import { confirm } from "./confirm.ts";
-import type { Ending, Outcome } from "./ending.ts";
+import type { SimulationEnd, StageResult } from "./ending.ts";
 import { suspectOf } from "./findings.ts";
 import { searchWith } from "./one-search.ts";
 import { hasProgressTest, untestedProperties } from "./required-progress.ts";
-import type { Searched, SimulationState } from "./state.ts";
+import type { FinishedSearch, SimulationState } from "./state.ts";
 
 /** The shrinker has its own limit on steps. This one is for specs with slow steps, and applies only with a time limit. */
 const SHRINK_SECONDS_MAX = 20;
@@ -37,13 +37,13 @@ interface WalkLimits {
 }
 
 interface BatchResult {
-  readonly outcome: Outcome;
+  readonly outcome: StageResult;
   /** False if a limit has ended the batch. */
   readonly isEndedByWalk: boolean;
 }
 
 /** Takes batches of walks until a batch ends without a failure, or a failure ends the simulation. */
-export async function walkUntil(state: SimulationState, limits: WalkLimits): Promise<Outcome> {
+export async function walkUntil(state: SimulationState, limits: WalkLimits): Promise<StageResult> {
   const { until, untilStates = state.statesMax, endsIfStale = false } = limits;
   const statesLeft = (): number => Math.min(untilStates, state.statesMax) - state.totals.stateCount;
   while (state.canWalk && statesLeft() > 0 && state.seconds < until) {
@@ -61,14 +61,14 @@ async function repeatWalk(
   walk: number,
   keepsIgnored: boolean,
   until = state.confirmUntil,
-): Promise<Outcome> {
+): Promise<StageResult> {
   return (await takeBatch(state, onlyWalk(walk), until, keepsIgnored)).outcome;
 }
 
 export async function repeatWalkKey(
   state: SimulationState,
   { walk, keepsIgnored }: WalkKey,
-): Promise<Outcome> {
+): Promise<StageResult> {
   for (const reading of readingsOfKey(state.options, walk)) {
     const walks = { ...onlyWalk(walk), ...reading };
     const { outcome, isEndedByWalk } = await takeBatch(state, walks, state.confirmUntil, keepsIgnored);
@@ -97,7 +97,7 @@ function onlyWalk(walk: number): Walks {
  * A stall takes long to test, so a time limit is likely to cut short just that test. If nothing else keeps the run from
  * passing, this repeats the longest such test of each property.
  */
-export async function finishProgressTests(state: SimulationState): Promise<Outcome> {
+export async function finishProgressTests(state: SimulationState): Promise<StageResult> {
   const { sum } = state.totals;
   if (!state.requiresProgress || state.findings.hasNew || untestedProperties(state).length > 0) return null;
   const until = state.confirmUntil;
@@ -114,7 +114,10 @@ export async function finishProgressTests(state: SimulationState): Promise<Outco
 }
 
 /** If a search has covered the model but a bound or the depth has left a temporal property undecided, lets walks look for a stall. */
-export async function walkBeyondBounds(state: SimulationState, { by, searched }: Ending): Promise<Outcome> {
+export async function walkBeyondBounds(
+  state: SimulationState,
+  { by, searched }: SimulationEnd,
+): Promise<StageResult> {
   const { stopped, violations } = searched.found;
   const isUndecided =
     stopped?.by === "bounds" || (stopped?.by === "depth" && untestedProperties(state).length > 0);
@@ -126,7 +129,10 @@ export async function walkBeyondBounds(state: SimulationState, { by, searched }:
 }
 
 /** A search reports each property once. So if it has covered a library and found failures, walks look for other causes. */
-export async function walkForOtherCauses(state: SimulationState, { by, searched }: Ending): Promise<Outcome> {
+export async function walkForOtherCauses(
+  state: SimulationState,
+  { by, searched }: SimulationEnd,
+): Promise<StageResult> {
   const { totals, findings } = state;
   if (findings.causes === null || findings.causes.traced.length === 0) return null;
   if (by !== "search" || searched.found !== state.full || findings.suspect !== null) return null;
@@ -171,7 +177,7 @@ async function takeContinuingBatch(
   walks: Walks,
   until: number,
   keepsIgnored: boolean,
-): Promise<Outcome> {
+): Promise<StageResult> {
   const queue = new CauseQueue(state, keepsIgnored);
   const onWalks = (report: WalkReport): void => {
     state.totals.add(report, state.seconds);
@@ -233,10 +239,10 @@ async function walkToFirstFailure(
  */
 export function outcomeOfBatch(
   state: SimulationState,
-  walked: Searched,
-  confirmed: Outcome,
+  walked: FinishedSearch,
+  confirmed: StageResult,
   hasRoute: boolean,
-): Outcome {
+): StageResult {
   const { failure, stopped } = walked.found;
   if (failure !== null) {
     if (confirmed?.by === "error") return { ...confirmed, failure };

@@ -9,7 +9,7 @@ import {
   isSearched,
   onlySafety,
   resized,
-  type Size,
+  type SizedCheck,
   stopOf,
 } from "./row.ts";
 import type { RowRunner } from "./row-runner.ts";
@@ -23,7 +23,7 @@ const PAUSE_FACTOR = 3;
 /** Returns the row of the turn that has a finding, or else of the longest turn. `wrapUp` allows no further turn. */
 export async function findBug(
   runner: RowRunner,
-  size: Size,
+  size: SizedCheck,
   cancelling: AbortSignal,
   wrapUp: AbortSignal,
 ): Promise<EndedRow[]> {

@@ -4,7 +4,7 @@ import { firstByKey } from "../../base/maps.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import { closes, doubtsOf, isAbsence } from "../../report/doubts.ts";
 import { ACCEPTED, idOfNote, type Note } from "../../report/notes.ts";
-import type { SizeRow, Sizes } from "../../report/sizes.ts";
+import type { SizeRow, SizeTable } from "../../report/sizes.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { labelOf, listedRow } from "./listed-row.ts";
 import { doubtsOfOmitted } from "./omitted.ts";
@@ -43,7 +43,7 @@ function hasGoalThatNoRowReaches({ result }: SearchedRow, all: readonly Searched
   return result.properties.some(({ name, verdict }) => verdict === "unreached" && !isReached(name));
 }
 
-export function sizesOf(rows: readonly EndedRow[], deciding: SearchedRow, asked: CheckedOptions): Sizes {
+export function sizesOf(rows: readonly EndedRow[], deciding: SearchedRow, asked: CheckedOptions): SizeTable {
   const listed = rows.map((row) => (row === deciding ? reportedRow(deciding, asked) : listedRow(row, asked)));
   if (!judgementOf(deciding.result).isPass) return { rows: listed, settled: [], doubts: [] };
   const searched = rows.filter(isSearched);

@@ -20,7 +20,7 @@ import {
   hasFinding,
   isSearched,
   optionsOfRow,
-  type Row,
+  type PlannedRow,
   type SkippedRow,
   valuesOf,
 } from "./row.ts";
@@ -28,7 +28,7 @@ import { NotBegun, type RowRunner } from "./row-runner.ts";
 import type { RunningRow } from "./running-row.ts";
 
 interface Planned extends Pick<DeclaredCheck, "values"> {
-  readonly row: Row | SkippedRow;
+  readonly row: PlannedRow | SkippedRow;
   /** The options of an entry without those of the command. */
   readonly alone?: CheckedOptions;
 }
@@ -95,7 +95,7 @@ async function searchPlanned(
 
 async function searchRow(
   runner: RowRunner,
-  row: Row,
+  row: PlannedRow,
   main: RunningRow | null,
   cancelling: AbortSignal,
 ): Promise<EndedRow[]> {
@@ -109,7 +109,7 @@ async function afterRefusal(
   { row, alone }: Planned,
   error: unknown,
 ): Promise<SkippedRow[]> {
-  const { role, name, options } = row as Row;
+  const { role, name, options } = row as PlannedRow;
   const { code, message } = errorData(error);
   const parameters = valuesOf(options.parameters);
   const skipped = { role, ...(name !== undefined && { name }), parameters, because: message };

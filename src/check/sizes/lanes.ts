@@ -9,7 +9,7 @@ const BYTES_OF_ROW = 2 ** 30;
 /** Further threads would mostly compile the engine. Windows has address space for only two searches. */
 const LANES_MAX = commitsAtOnce() ? 2 : 8;
 
-export interface Lane {
+export interface WorkerShare {
   /** Lets the next row begin, although this one still runs. */
   readonly giveWay: () => void;
   readonly end: () => void;
@@ -33,12 +33,12 @@ export class Lanes {
   }
 
   /** Returns the lane at once if one is free, so that the first search begins without delay. */
-  take(): Lane | Promise<Lane> {
+  take(): WorkerShare | Promise<WorkerShare> {
     if (this.#taken < this.count) return this.#enter();
     return new Promise((resolve) => this.#waiting.push(() => resolve(this.#enter())));
   }
 
-  #enter(): Lane {
+  #enter(): WorkerShare {
     let isHeld = true;
     this.#taken++;
     this.#running++;

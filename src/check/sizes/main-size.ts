@@ -14,10 +14,10 @@ import {
   isSearched,
   onlySafety,
   optionsOfRow,
-  type Row,
+  type PlannedRow,
   resized,
   type SearchedRow,
-  type Size,
+  type SizedCheck,
   stopOf,
 } from "./row.ts";
 import type { RowRunner } from "./row-runner.ts";
@@ -70,7 +70,7 @@ function lacksRoom(row: EndedRow): boolean {
 /** `wrapUp` ends the bug finder after its present turn. */
 async function searchBeside(
   runner: RowRunner,
-  size: Size,
+  size: SizedCheck,
   cancelling: AbortSignal,
   wrapUp: AbortSignal,
 ): Promise<EndedRow[]> {
@@ -90,7 +90,7 @@ async function searchBeside(
 
 async function searchItself(
   runner: RowRunner,
-  size: Size,
+  size: SizedCheck,
   ordinary: RunningRow,
   cancelling: AbortSignal,
 ): Promise<EndedRow[]> {
@@ -116,13 +116,13 @@ async function searchItself(
 /** Runs `--reduce` beside the ordinary search. Returns the row with the best answer last. */
 async function race(
   runner: RowRunner,
-  size: Size,
+  size: SizedCheck,
   ordinary: RunningRow,
   cancelling: AbortSignal,
 ): Promise<EndedRow[]> {
   const { maxStates } = size.options.given;
   const given = { ...fitting("reduce", onlySafety(size)), deadlock: undefined, reduce: true, maxStates };
-  const row: Row = { role: "reduced", options: resized(size, given, {}), standsFor: size };
+  const row: PlannedRow = { role: "reduced", options: resized(size, given, {}), standsFor: size };
   const endReduced = new AbortController();
   let patience: number | null = FORECAST.givesWay;
   const reducing = runner.attempt(row, AbortSignal.any([cancelling, endReduced.signal])).then((reduced) => {

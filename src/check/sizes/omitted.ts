@@ -14,7 +14,7 @@ import {
   isSearched,
   resized,
   type SearchedRow,
-  type Size,
+  type SizedCheck,
   selectedNames,
   stopOf,
 } from "./row.ts";
@@ -128,7 +128,7 @@ function deadlockDoubt(): Note {
   };
 }
 
-function temporalDoubt({ run }: Size, name: string): Note {
+function temporalDoubt({ run }: SizedCheck, name: string): Note {
   return {
     kind: "not-checked",
     name,

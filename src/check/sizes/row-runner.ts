@@ -24,20 +24,20 @@ import type { Profile } from "../trials/questions/profile.ts";
 import { Trials } from "../trials/trials.ts";
 import { answerOr } from "../trials/tried.ts";
 import { isLarge } from "./forecast.ts";
-import { type Lane, Lanes } from "./lanes.ts";
+import { Lanes, type WorkerShare } from "./lanes.ts";
 import { listedRow, valuesInWords } from "./listed-row.ts";
 import {
   type EndedRow,
   isRequired,
-  type Row,
+  type PlannedRow,
   type SearchedRow,
-  type Size,
+  type SizedCheck,
   skippedRow,
   stopOf,
   valuesOf,
 } from "./row.ts";
 import { RunningRow } from "./running-row.ts";
-import { WorkLimit } from "./work-limit.ts";
+import { RowWorkLimit } from "./work-limit.ts";
 
 /** A row with a limit on work gets this many seconds for each unit. That only ends a spec that never returns. */
 const SECONDS_PER_WORK = 30;
@@ -98,14 +98,14 @@ export class RowRunner {
   }
 
   /** Begins a row as soon as a lane is free. `cancelling` ends it. */
-  start(row: Row, cancelling?: AbortSignal): RunningRow {
+  start(row: PlannedRow, cancelling?: AbortSignal): RunningRow {
     const running = new RunningRow(row, (self) => this.#runInLane(row, self), cancelling);
     this.#all.push(running);
     return running;
   }
 
   /** Runs a row that the command can do without. It is skipped if the spec or dscheck refuses it. */
-  async attempt(row: Row, cancelling?: AbortSignal): Promise<EndedRow> {
+  async attempt(row: PlannedRow, cancelling?: AbortSignal): Promise<EndedRow> {
     try {
       const searched = await this.start(row, cancelling).done;
       const { failure } = searched.result;
@@ -132,7 +132,7 @@ export class RowRunner {
   }
 
   /** Returns null after an interrupt or the time limit, or if the spec does not return for other parameters. */
-  profileOf({ run, options }: Size): Promise<Profile | null> {
+  profileOf({ run, options }: SizedCheck): Promise<Profile | null> {
     const { path, hooks } = this.#setting;
     return cached(this.#profiles, JSON.stringify(run.parameters), async () => {
       const trials = new Trials({ path, bundling: this.#spec.bundling, options, run }, hooks.signal);
@@ -159,7 +159,7 @@ export class RowRunner {
     for (const progress of this.#progresses) progress.end();
   }
 
-  async #runInLane(row: Row, running: RunningRow): Promise<SearchedRow> {
+  async #runInLane(row: PlannedRow, running: RunningRow): Promise<SearchedRow> {
     const taken = this.lanes.take();
     const lane = taken instanceof Promise ? await taken : taken;
     this.#running.push(running);
@@ -178,7 +178,7 @@ export class RowRunner {
     }
   }
 
-  async #search(row: Row, running: RunningRow, lane: Lane): Promise<SearchedRow> {
+  async #search(row: PlannedRow, running: RunningRow, lane: WorkerShare): Promise<SearchedRow> {
     const { bundling, file } = this.#spec;
     const options = this.#withTimeLeft(row);
     const own = this.#hooksOf(row, running, lane);
@@ -186,7 +186,7 @@ export class RowRunner {
     const hooks = options.seed === null ? withEarlierAttempts(own, bundling) : own;
     const progress = new FailureProgress(hooks);
     this.#progresses.push(progress);
-    const limit = row.workMax === undefined ? null : new WorkLimit(row.workMax);
+    const limit = row.workMax === undefined ? null : new RowWorkLimit(row.workMax);
     const advising = this.#advising(row, running);
     const searchOnce = limit?.searchOnce ?? this.#searchOnceOf(row);
     const { path } = this.#setting;
@@ -209,7 +209,7 @@ export class RowRunner {
     };
   }
 
-  #withTimeLeft({ options, workMax }: Row): CheckedOptions {
+  #withTimeLeft({ options, workMax }: PlannedRow): CheckedOptions {
     // The first search has the whole time. A resumed one counts it in its own way.
     if (this.#all.length === 0) return options;
     const own = options === this.asked ? null : options.search.secondsMax;
@@ -222,7 +222,7 @@ export class RowRunner {
     };
   }
 
-  #hooksOf(row: Row, running: RunningRow, lane: Lane): SearchHooks {
+  #hooksOf(row: PlannedRow, running: RunningRow, lane: WorkerShare): SearchHooks {
     const { onSize, signal, onProgress, ...hooks } = this.#setting.hooks;
     const secondsBefore = (performance.now() - this.#began) / 1000;
     const size =
@@ -245,7 +245,7 @@ export class RowRunner {
     };
   }
 
-  #advising({ role }: Row, running: RunningRow): Surroundings["advising"] {
+  #advising({ role }: PlannedRow, running: RunningRow): Surroundings["advising"] {
     return (hooks, options) => {
       const advised = role === "main" ? this.#setting.advising(hooks, options) : hooks;
       const onLoaded = (loaded: unknown): void => {
@@ -257,7 +257,7 @@ export class RowRunner {
   }
 
   /** A row that stands for the ordinary search must not become that search again. */
-  #searchOnceOf({ standsFor }: Row): SearchOnce | undefined {
+  #searchOnceOf({ standsFor }: PlannedRow): SearchOnce | undefined {
     if (standsFor === undefined) return this.#setting.searchOnce;
     return (spec, options, hooks) => {
       if (options.plan.method !== "levels") return searchInThreads(spec, options, hooks);

@@ -4,7 +4,7 @@ import { judgementOf } from "../../report/conclusion.ts";
 import { isTemporal } from "../../report/lasso.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SizeRow } from "../../report/sizes.ts";
-import type { ParameterValues } from "../../search/bounds/declare.ts";
+import type { ParameterAssignment } from "../../search/bounds/declare.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { isNameList } from "../../spec/selection.ts";
 import type { FailureProgress } from "../attempts/failure-progress.ts";
@@ -15,21 +15,21 @@ import { allowingReduce } from "../options/implied-reduce.ts";
 import type { GivenParameter } from "../options/option-table.ts";
 import { type CheckedOptions, checkOptions } from "../options/options.ts";
 
-export interface Row extends Pick<SizeRow, "role" | "name"> {
+export interface PlannedRow extends Pick<SizeRow, "role" | "name"> {
   readonly options: CheckedOptions;
   /** The limit on its work (search/work.ts). Such a row has one worker. */
   readonly workMax?: number;
   /** Set if the row replaces the search of a size, but checks less. */
-  readonly standsFor?: Size;
+  readonly standsFor?: SizedCheck;
 }
 
 /** A model, and what to check in it. */
-export interface Size {
+export interface SizedCheck {
   readonly run: RunInfo;
   readonly options: CheckedOptions;
 }
 
-export interface SearchedRow extends Row {
+export interface SearchedRow extends PlannedRow {
   readonly run: RunInfo;
   readonly result: SearchResult;
   readonly last: LastSearch;
@@ -50,7 +50,7 @@ export interface SkippedRow
 
 export type EndedRow = SearchedRow | SkippedRow;
 
-export function valuesOf(parameters: readonly GivenParameter[]): ParameterValues {
+export function valuesOf(parameters: readonly GivenParameter[]): ParameterAssignment {
   return Object.fromEntries(parameters.map(({ name, value }) => [name, value]));
 }
 
@@ -67,7 +67,7 @@ export function isSearched(row: EndedRow): row is SearchedRow {
 }
 
 /** Whether the command has no verdict without this row's. */
-export function isRequired({ role }: Pick<Row, "role">): boolean {
+export function isRequired({ role }: Pick<PlannedRow, "role">): boolean {
   return role === "main" || role === "declared" || role === "reduced";
 }
 
@@ -110,9 +110,9 @@ export function optionsOfRow(
 
 /** Returns the options of a size with other values. `faults` names those of them that are faults. */
 export function resized(
-  { options }: Size,
+  { options }: SizedCheck,
   given: CheckedOptions["given"],
-  values: ParameterValues,
+  values: ParameterAssignment,
   faults: readonly string[] = [],
 ): CheckedOptions {
   const parameters = Object.entries(values).reduce(
@@ -124,7 +124,7 @@ export function resized(
 }
 
 /** Returns the selected properties that are temporal, or the others. */
-export function selectedNames({ run, options }: Size, areTemporal: boolean): string[] {
+export function selectedNames({ run, options }: SizedCheck, areTemporal: boolean): string[] {
   const selection = options.search.properties;
   const isSelected = (name: string): boolean =>
     isNameList(selection) ? selection.includes(name) : !run.selected?.leftOut?.includes(name);
@@ -134,7 +134,7 @@ export function selectedNames({ run, options }: Size, areTemporal: boolean): str
 }
 
 /** Whether the check of a size has an invariant, a step property or an assertion. */
-export function hasSafety(size: Size): boolean {
+export function hasSafety(size: SizedCheck): boolean {
   const goals = size.run.declared.properties
     .filter(({ kind }) => kind === "reachable")
     .map(({ name }) => name);
@@ -143,7 +143,7 @@ export function hasSafety(size: Size): boolean {
 }
 
 /** Returns the options of a size without its limits, its deadlock check and its temporal properties. */
-export function onlySafety(size: Size): CheckedOptions["given"] {
+export function onlySafety(size: SizedCheck): CheckedOptions["given"] {
   const { only, properties, skipProperties, ...given } = decisive(size.options.given);
   const hasTemporal = selectedNames(size, true).length > 0;
   if (properties !== undefined || (only !== undefined && hasTemporal))

@@ -1,10 +1,10 @@
 /** A row that waits for its lane, or is being searched. */
 import type { RunInfo } from "../../report/run-info.ts";
 import type { Progress } from "../../search/result.ts";
-import type { Row, SearchedRow } from "./row.ts";
+import type { PlannedRow, SearchedRow } from "./row.ts";
 
 export class RunningRow {
-  readonly row: Row;
+  readonly row: PlannedRow;
   /** Rejects with a UserError if the spec refuses the row's options, or if the row is cancelled before it begins. */
   readonly done: Promise<SearchedRow>;
   /** Null if the row has ended before its spec was loaded. */
@@ -15,7 +15,7 @@ export class RunningRow {
   readonly #ended: Promise<false>;
   #isOver = false;
 
-  constructor(row: Row, search: (self: RunningRow) => Promise<SearchedRow>, cancelling?: AbortSignal) {
+  constructor(row: PlannedRow, search: (self: RunningRow) => Promise<SearchedRow>, cancelling?: AbortSignal) {
     this.row = row;
     this.loaded = new Promise((resolve) => {
       this.noteLoaded = resolve;

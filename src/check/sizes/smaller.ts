@@ -12,10 +12,10 @@ import {
   type EndedRow,
   hasFinding,
   isSearched,
-  type Row,
+  type PlannedRow,
   resized,
   type SearchedRow,
-  type Size,
+  type SizedCheck,
 } from "./row.ts";
 import type { RowRunner } from "./row-runner.ts";
 
@@ -27,7 +27,7 @@ const ANY_MAX = 8;
 type Values = Readonly<Record<string, number>>;
 
 export interface SmallerRequest {
-  readonly role: Row["role"];
+  readonly role: PlannedRow["role"];
   /** The actions that must run. */
   readonly actions: readonly string[];
   /** Set if the size itself is too large. */
@@ -38,7 +38,7 @@ export interface SmallerRequest {
 /** Yields ever larger sizes, and ends after a failure. Two nodes hide most bugs of quorums, so they are the last resort. */
 export async function* smallerSizes(
   runner: RowRunner,
-  size: Size,
+  size: SizedCheck,
   request: SmallerRequest,
 ): AsyncGenerator<SearchedRow> {
   const { resizings = [] } = (await runner.profileOf(size)) ?? {};
@@ -63,7 +63,7 @@ interface Ladder {
 /** Returns whether it has yielded a size. */
 async function* climb(
   runner: RowRunner,
-  size: Size,
+  size: SizedCheck,
   { role, actions, excludesItself, cancelling }: SmallerRequest,
   { resizings, start, ...ladder }: Ladder,
 ): AsyncGenerator<SearchedRow, boolean> {
@@ -100,7 +100,11 @@ function raised(values: Values, rising: Resizing[]): Values | null {
 }
 
 /** Returns the options for the ordinary search of a size, with these values changed. */
-export function ordinaryOptions(size: Size, values: Values, resizings: readonly Resizing[]): CheckedOptions {
+export function ordinaryOptions(
+  size: SizedCheck,
+  values: Values,
+  resizings: readonly Resizing[],
+): CheckedOptions {
   const { reduce, skipIdle, ...given } = decisive(size.options.given);
   const faults = resizings.filter(({ role }) => role === "fault").map(({ name }) => name);
   const changed = Object.entries(values).filter(([name, value]) => value !== size.run.parameters[name]);
@@ -120,7 +124,7 @@ export function wantsDeadlocks({ given, search }: CheckedOptions): boolean {
 }
 
 /** Returns the actions of the protocol that the spec expects to run. */
-export function expectedActions({ run }: Size): string[] {
+export function expectedActions({ run }: SizedCheck): string[] {
   const accepted = (run.notes ?? []).filter(({ kind }) => kind === ACCEPTED).map(({ name }) => name);
   const mayBeIdle = (name: string): boolean =>
     accepted.includes("never-enabled") || accepted.includes(`never-enabled:${name}`);

@@ -12,7 +12,7 @@ const WORK = { start: 0.5, set: 1e-3, setOfAnyRounds: 4e-3, localState: 1.5e-5 }
 /** An evaluation of an action comes with about this many calls, of properties and of the audit. */
 const CALLS_PER_EVALUATION = 8;
 
-export class WorkLimit {
+export class RowWorkLimit {
   spent = 0;
   readonly #workMax: number;
 

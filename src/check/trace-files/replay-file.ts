@@ -2,7 +2,7 @@
 
 import { orElse, wrongOption } from "../../base/errors.ts";
 import { jsonMistake } from "../../report/json-mistake.ts";
-import type { Arguments } from "../command-line/arguments.ts";
+import type { CommandArguments } from "../command-line/arguments.ts";
 import { readText } from "../command-line/files.ts";
 import { portOf } from "../command-line/port.ts";
 import { rawOptions } from "../command-line/raw-options.ts";
@@ -14,7 +14,7 @@ import { type FileRequest, type ReplayRun, runReplay } from "../replay/run-repla
 /** The port on which debuggers look for Node.js. */
 const INSPECTOR_PORT = 9229;
 
-export async function replayFile(given: Arguments): Promise<ReplayRun> {
+export async function replayFile(given: CommandArguments): Promise<ReplayRun> {
   const file = given.spec!;
   const { fullStates, ...overrides } = rawOptions(given);
   const stepsOnly = given.flags.has("steps-only");
@@ -45,7 +45,7 @@ export async function replayOn(
 }
 
 /** A spec in place of a trace stands for its saved failure. */
-async function requestFor(file: string, { values }: Arguments): Promise<FileRequest> {
+async function requestFor(file: string, { values }: CommandArguments): Promise<FileRequest> {
   const violation = values.get("violation")?.[0] ?? null;
   const id = values.get("failure")?.[0] ?? null;
   if (isScript(file)) {
@@ -57,7 +57,7 @@ async function requestFor(file: string, { values }: Arguments): Promise<FileRequ
   return requestIn(file, violation);
 }
 
-function inspection(given: Arguments, { spec }: FileRequest): Pick<FileRequest, "inspectorPort"> {
+function inspection(given: CommandArguments, { spec }: FileRequest): Pick<FileRequest, "inspectorPort"> {
   if (!given.flags.has("inspect")) {
     if (given.values.has("port")) throw wrongOption("--port has no effect without --inspect");
     return {};

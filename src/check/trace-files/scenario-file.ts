@@ -8,7 +8,7 @@ import type { Itf, ItfState } from "../../engine/step/trace.ts";
 import { faultOfMessageFields } from "../../spec/front-end/guesses.ts";
 import { show } from "../../spec/values/show.ts";
 import { FILE_FIELDS } from "../options/tla-files.ts";
-import type { FileRequest, Part } from "../replay/run-replay.ts";
+import type { FileRequest, ScenarioPart } from "../replay/run-replay.ts";
 import { expectFields, type Keys, refusedStepIn, scenarioIn, textIn } from "../replay/scenario-fields.ts";
 import { isAlias, isMap, isSeq, LineCounter, type Node, parseDocument, visit } from "./yaml.ts";
 
@@ -84,7 +84,7 @@ export function readScenario(file: string, text: string): ScenarioFile {
     ...claimed,
     ...("refusedAt" in fields && { refusedAt: refusedStepIn(fields.refusedAt, claimed, wrong) }),
     source: file,
-    placeOf: (part: Part) => {
+    placeOf: (part: ScenarioPart) => {
       if (part === "expect") return placeAt([part]);
       if ("parameter" in part) return placeAt(["parameters", part.parameter]);
       return placeAt(

@@ -19,19 +19,19 @@ const QUESTIONS = {
   diffArguments: async () => (await import("./questions/repair.ts")).diffArguments,
 };
 
-export type Question = keyof typeof QUESTIONS;
+export type TrialQuestion = keyof typeof QUESTIONS;
 
-type FunctionOf<Name extends Question> = Awaited<ReturnType<(typeof QUESTIONS)[Name]>>;
-export type RequestOf<Name extends Question> =
+type FunctionOf<Name extends TrialQuestion> = Awaited<ReturnType<(typeof QUESTIONS)[Name]>>;
+export type RequestOf<Name extends TrialQuestion> =
   Parameters<FunctionOf<Name>> extends [unknown, infer Request] ? Request : null;
-export type AnswerOf<Name extends Question> = ReturnType<FunctionOf<Name>>;
+export type AnswerOf<Name extends TrialQuestion> = ReturnType<FunctionOf<Name>>;
 
 export interface AskedSpec extends Omit<AskedModel, "loaded"> {
   readonly file: string;
   readonly bundle: BundleFile;
 }
 
-export async function answer(name: Question, { file, bundle, ...model }: AskedSpec, request: unknown) {
+export async function answer(name: TrialQuestion, { file, bundle, ...model }: AskedSpec, request: unknown) {
   mute(true);
   const loaded = await openSpec(file, openBundle(bundle));
   const question = (await QUESTIONS[name]()) as (model: AskedModel, request: unknown) => unknown;

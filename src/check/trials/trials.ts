@@ -4,7 +4,7 @@
  */
 
 import type { RunInfo } from "../../report/run-info.ts";
-import type { ParameterValues } from "../../search/bounds/declare.ts";
+import type { ParameterAssignment } from "../../search/bounds/declare.ts";
 import { makeRoom } from "../../search/make-room.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { FailureProgress } from "../attempts/failure-progress.ts";
@@ -16,8 +16,8 @@ import { withValues } from "../options/changes.ts";
 import { decisive, leavingOut } from "../options/check-words.ts";
 import { allowingReduce } from "../options/implied-reduce.ts";
 import { type CheckedOptions, checkOptions } from "../options/options.ts";
-import type { AnswerOf, Question, RequestOf } from "./thread.ts";
-import { type Answered, gaveUpAt, NO_MEMORY, NO_TIME } from "./tried.ts";
+import type { AnswerOf, RequestOf, TrialQuestion } from "./thread.ts";
+import { gaveUpAt, NO_MEMORY, NO_TIME, type TrialAnswer } from "./tried.ts";
 
 /** This limit ends a spec that is slow for its size, or never returns for other parameters. */
 const QUESTION_SECONDS_MAX = 10;
@@ -35,7 +35,7 @@ export interface AdvisedCheck {
 
 /** How a trial differs from the check. */
 export interface TrialChange {
-  readonly values?: ParameterValues;
+  readonly values?: ParameterAssignment;
   /** The properties to leave out. */
   readonly skip?: readonly string[];
 }
@@ -66,11 +66,11 @@ export class Trials {
     this.#signal = signal;
   }
 
-  async ask<Name extends Question>(
+  async ask<Name extends TrialQuestion>(
     name: Name,
     request: RequestOf<Name>,
     secondsMax = QUESTION_SECONDS_MAX,
-  ): Promise<Answered<AnswerOf<Name>>> {
+  ): Promise<TrialAnswer<AnswerOf<Name>>> {
     const { run, options, bundling } = this.check;
     const bundle = bundleData(await bundling);
     if (!(await this.#hasRoom())) return NO_MEMORY;
@@ -96,7 +96,7 @@ export class Trials {
     }
   }
 
-  async run(change: TrialChange, limits: TrialLimits): Promise<Answered<TrialResult>> {
+  async run(change: TrialChange, limits: TrialLimits): Promise<TrialAnswer<TrialResult>> {
     if (this.#signal.aborted) return NO_TIME;
     if (!(await this.#hasRoom())) return NO_MEMORY;
     const { path, run, bundling } = this.check;

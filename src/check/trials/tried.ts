@@ -9,14 +9,14 @@ export interface GaveUp {
   readonly because: string;
 }
 
-export type Answered<Answer> = { readonly outcome: "answered"; readonly answer: Answer } | GaveUp;
+export type TrialAnswer<Answer> = { readonly outcome: "answered"; readonly answer: Answer } | GaveUp;
 
 export const NO_TIME: GaveUp = { outcome: "unknown", because: "the time for trials has run out" };
 
 export const NO_MEMORY: GaveUp = { outcome: "unknown", because: "--max-memory leaves no room for trials" };
 
 export function answerOr<Answer, Fallback>(
-  answered: Answered<Answer>,
+  answered: TrialAnswer<Answer>,
   fallback: Fallback,
 ): Answer | Fallback {
   return answered.outcome === "answered" ? answered.answer : fallback;

@@ -1,14 +1,14 @@
 /** `dscheck bugs`: lists the patterns and published bugs that can be reproduced, optionally filtered by words. */
 
 import { EXIT, wrongOption } from "../../base/errors.ts";
-import type { Arguments } from "../../check/command-line/arguments.ts";
+import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { documentText, paint, print, width } from "../../check/command-line/terminal.ts";
 import { bugIndex, bugTable, indexTable, patternTable } from "./bug-text.ts";
 import { type Pattern, readPatterns } from "./patterns.ts";
 import { matching, type PublishedBug, readBugs } from "./registry.ts";
 import { searchPatterns } from "./symptom-search.ts";
 
-export async function bugsCommand(given: Arguments, json: boolean): Promise<number> {
+export async function bugsCommand(given: CommandArguments, json: boolean): Promise<number> {
   const bugs = matching(await readBugs(), given.specs);
   const { all: patterns, most } = searchPatterns(await readPatterns(), given.specs);
   const isFound = bugs.length + patterns.length > 0;

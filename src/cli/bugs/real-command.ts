@@ -5,7 +5,7 @@ import { writeScratch } from "../../base/files/scratch.ts";
 import { interrupted, interruptible } from "../../base/os/interrupt.ts";
 import { temporaryDirectory } from "../../base/os/temporary-directory.ts";
 import { hang, listed } from "../../base/text/layout.ts";
-import type { Arguments } from "../../check/command-line/arguments.ts";
+import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { resources } from "../../check/command-line/raw-options.ts";
 import { documentText, paint, print, printOn, width } from "../../check/command-line/terminal.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
@@ -24,7 +24,7 @@ interface Version {
   readonly drive: () => Promise<DriveResult>;
 }
 
-export async function realCommand(given: Arguments, json: boolean): Promise<number> {
+export async function realCommand(given: CommandArguments, json: boolean): Promise<number> {
   const unused = ["all", "report", "full-states"].find(
     (name) => given.flags.has(name) || given.values.has(name),
   );
@@ -62,7 +62,7 @@ async function bugWithDriver(name: string): Promise<PublishedBug | LibraryBug> {
 }
 
 /** Returns null if the search of the model stops before it has a counterexample. */
-async function versionsForModel(bug: PublishedBug, given: Arguments): Promise<Version[] | null> {
+async function versionsForModel(bug: PublishedBug, given: CommandArguments): Promise<Version[] | null> {
   const { directory: folder, map } = (bug.releases ?? bug.real)!;
   const built = recipesOf(bug).map(({ recipe, isRepaired }) => ({
     isRepaired,

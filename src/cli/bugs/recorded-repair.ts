@@ -3,12 +3,12 @@ import { isDeepStrictEqual } from "node:util";
 import { wrongOption } from "../../base/errors.ts";
 import { inSpecs } from "../../base/os/packaged.ts";
 import { displayPath } from "../../base/os/paths.ts";
-import type { Side, VersionSource, VersionThread } from "../../changes/diff/diff-version.ts";
-import type { Subject } from "../../changes/diff/repair/subject.ts";
+import type { VersionName, VersionSource, VersionThread } from "../../changes/diff/diff-version.ts";
+import type { VersionUnderTest } from "../../changes/diff/repair/subject.ts";
 import { decisiveOptions } from "../../changes/gate/recorded-check.ts";
 import { withValues } from "../../check/options/changes.ts";
 import type { RawOptions } from "../../check/options/options.ts";
-import type { Versions } from "../diff/repair/repair-command.ts";
+import type { VersionLoader } from "../diff/repair/repair-command.ts";
 import { type BugRun, firstRepair } from "./registry.ts";
 
 /** Returns the failing exhaustive run that differs from a repair in a switch, and in the fewest parameters. */
@@ -32,15 +32,19 @@ export function withBoundsOf(bounded: BugRun, run: BugRun): BugRun["parameters"]
 }
 
 /** Both versions start with the bounds of the failing run. */
-export function recordedVersions(id: string, runs: readonly BugRun[]): Versions {
+export function recordedVersions(id: string, runs: readonly BugRun[]): VersionLoader {
   // Without a main repair, the verdict of another one says what that run fails to check.
   const repair = runs.find(({ isMainRepair }) => isMainRepair) ?? firstRepair(runs);
   const bug = repair && bugOf(repair, runs);
   if (repair === undefined || bug === undefined)
     throw wrongOption(`${id} has no recorded switch that repairs a failure; remove --max-nodes`);
   const path = inSpecs(bug.spec);
-  const source = (side: Side): VersionSource => ({ side, path, name: displayPath(path), root: null });
-  const subject = async (thread: VersionThread, run: BugRun, options: RawOptions): Promise<Subject> => {
+  const source = (side: VersionName): VersionSource => ({ side, path, name: displayPath(path), root: null });
+  const subject = async (
+    thread: VersionThread,
+    run: BugRun,
+    options: RawOptions,
+  ): Promise<VersionUnderTest> => {
     await thread.call("load", path);
     return {
       thread,

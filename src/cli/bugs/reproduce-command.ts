@@ -7,7 +7,7 @@
 import { EXIT, wrongOption } from "../../base/errors.ts";
 import { interrupted, interruptible } from "../../base/os/interrupt.ts";
 import { plural } from "../../base/text/layout.ts";
-import type { Arguments } from "../../check/command-line/arguments.ts";
+import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { resources } from "../../check/command-line/raw-options.ts";
 import { reportTargets, writeReports } from "../../check/command-line/report-files.ts";
 import { documentText, paint, print, printOn, width } from "../../check/command-line/terminal.ts";
@@ -22,7 +22,7 @@ import { readPatterns } from "./patterns.ts";
 import { recordedVersions } from "./recorded-repair.ts";
 import { findBug, firstRepair, mainRuns, recordedCheck, repairsOf } from "./registry.ts";
 
-export async function reproduceCommand(given: Arguments, json: boolean): Promise<number> {
+export async function reproduceCommand(given: CommandArguments, json: boolean): Promise<number> {
   if (checksRepair(given)) {
     const { id, runs } = await subjectOf(given.spec!);
     return repairCommand(given, json, recordedVersions(id, runs));

@@ -26,14 +26,14 @@ const FORMS: ReadonlyMap<string, string> = new Map(
   }),
 );
 
-export interface Found {
+export interface PatternMatches {
   /** The patterns that contain every query word. They are ranked by how many of the words their id and symptom have. */
   readonly all: readonly Pattern[];
   /** The patterns that match the most query words. Empty if no pattern matches at least half of the words. */
   readonly most: readonly Pattern[];
 }
 
-export function searchPatterns(patterns: readonly Pattern[], query: readonly string[]): Found {
+export function searchPatterns(patterns: readonly Pattern[], query: readonly string[]): PatternMatches {
   const text = query.join(" ");
   if (text.trim() === "") return { all: patterns, most: patterns };
   const wanted = [...stemsOf(text)];

@@ -2,7 +2,7 @@
 
 import { writeInternalError } from "../../base/errors.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../base/os/interrupt.ts";
-import type { Arguments } from "../../check/command-line/arguments.ts";
+import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { commandFeatures, rawOptions } from "../../check/command-line/raw-options.ts";
 import { reportTargets, type Target, writeReports } from "../../check/command-line/report-files.ts";
 import { jsonText, paint, print, width } from "../../check/command-line/terminal.ts";
@@ -36,7 +36,7 @@ interface Reporting {
   readonly log?: RunningLog | undefined;
 }
 
-export async function checkCommand(given: Arguments, json: boolean): Promise<number> {
+export async function checkCommand(given: CommandArguments, json: boolean): Promise<number> {
   if (given.flags.has("watch")) return (await import("../watch/watch-command.ts")).watchCommand(given);
   if (given.values.has("walks"))
     return (await import("./walks-command.ts")).checkWithWalks(given, (adjust) =>
@@ -48,7 +48,7 @@ export async function checkCommand(given: Arguments, json: boolean): Promise<num
 }
 
 export async function checkAndReport(
-  given: Arguments,
+  given: CommandArguments,
   json: boolean,
   adjust?: CommandHooks["adjust"],
   log?: RunningLog,
@@ -83,7 +83,7 @@ export async function checkAndReport(
 
 /** Calls `run` with a progress line, then writes the reports and prints the result. Also writes reports if it throws. */
 export async function runAndReport(
-  given: Arguments,
+  given: CommandArguments,
   { json, targets, estimate, log }: Reporting,
   run: (
     hooks: Required<Pick<SearchHooks, "onProgress" | "signal">>,
@@ -149,7 +149,7 @@ export function hasText(json: boolean, targets: readonly Target[]): boolean {
 }
 
 /** Throws a UserError if an output option would have no effect. */
-export function expectEffect(given: Arguments, targets: readonly Target[]): void {
+export function expectEffect(given: CommandArguments, targets: readonly Target[]): void {
   const { quiet, verbose, coverage, fullStates, format } = commandFeatures(given);
   const report = { label: "--report", value: targets.map(({ kind }) => kind) };
   refuseConflicts({ quiet, verbose, coverage, fullStates, format, report });

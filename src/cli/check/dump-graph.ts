@@ -3,7 +3,7 @@
 import { UserError } from "../../base/errors.ts";
 import { removeReport } from "../../base/files/outputs.ts";
 import { interrupted } from "../../base/os/interrupt.ts";
-import type { Arguments } from "../../check/command-line/arguments.ts";
+import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { attempt } from "../../check/command-line/files.ts";
 import { inputsAtRisk } from "../../check/command-line/output-files.ts";
 import { commandFeatures, commandOptions } from "../../check/command-line/raw-options.ts";
@@ -15,7 +15,11 @@ import { switchOff } from "../../check/shortcuts/switch-off.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 
 /** Writes the graph anew if the check has switched shortcuts off. That graph may be too large, which must not hide the verdict. */
-export async function updateGraph(given: Arguments, file: string, { shortcuts }: RunInfo): Promise<void> {
+export async function updateGraph(
+  given: CommandArguments,
+  file: string,
+  { shortcuts }: RunInfo,
+): Promise<void> {
   if (shortcuts === undefined || shortcuts.switchedOff.length === 0) return;
   try {
     await dumpGraph(given, file, shortcuts.switchedOff.reduce(switchOff, commandOptions(given)));
@@ -26,7 +30,7 @@ export async function updateGraph(given: Arguments, file: string, { shortcuts }:
 }
 
 export async function dumpGraph(
-  given: Arguments,
+  given: CommandArguments,
   file: string,
   options = commandOptions(given),
 ): Promise<void> {

@@ -2,7 +2,7 @@
 
 import { EXIT, oneLine, UserError } from "../../base/errors.ts";
 import { shellCommand } from "../../base/os/shell.ts";
-import type { Arguments } from "../../check/command-line/arguments.ts";
+import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { givenWords } from "../../check/command-line/raw-options.ts";
 import { reportTargets, writeReports } from "../../check/command-line/report-files.ts";
 import { print } from "../../check/command-line/terminal.ts";
@@ -14,7 +14,7 @@ const OMITTED = ["report", "format", "conf"];
 
 /** Returns the result of `work`. If `work` throws, writes the error to every `--report`, and throws it again. */
 export async function reportingFailure<Result>(
-  given: Arguments,
+  given: CommandArguments,
   work: () => Result | Promise<Result>,
 ): Promise<Result> {
   try {
@@ -27,7 +27,7 @@ export async function reportingFailure<Result>(
 }
 
 /** Describes a run that has no result, for example because the spec or an option is wrong. */
-export async function failedRun(given: Arguments, error: unknown): Promise<ReportInput> {
+export async function failedRun(given: CommandArguments, error: unknown): Promise<ReportInput> {
   const { exitCodeOfError } = await import("../../check/errors/exit-code.ts");
   const { packageVersion } = await import("../../base/os/version.ts");
   const { failedInput } = await import("../../report/formats/failed-run.ts");

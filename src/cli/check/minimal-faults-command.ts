@@ -2,7 +2,7 @@
 
 import { EXIT, UserError, wrongOption } from "../../base/errors.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../base/os/interrupt.ts";
-import type { Arguments } from "../../check/command-line/arguments.ts";
+import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { commandFeatures, rawOptions } from "../../check/command-line/raw-options.ts";
 import { reportTargets } from "../../check/command-line/report-files.ts";
 import { documentText, paint, print, width } from "../../check/command-line/terminal.ts";
@@ -12,10 +12,10 @@ import { preparingLimits } from "../../check/load/thread-limits.ts";
 import type { ModelProperties } from "../../check/minimal-faults/declared-thread.ts";
 import { FaultSearches, optionsWith, wordsOf } from "../../check/minimal-faults/fault-searches.ts";
 import {
-  type Budgets,
   combinationsOf,
   DEADLOCK,
   type DeclaredProperty,
+  type FaultCounts,
   type MinimalFaults,
   minimalFaults,
 } from "../../check/minimal-faults/minimal-faults.ts";
@@ -53,7 +53,7 @@ interface Outcome {
   readonly searches: readonly ReportInput[];
 }
 
-export async function minimalFaultsCommand(given: Arguments, json: boolean): Promise<number> {
+export async function minimalFaultsCommand(given: CommandArguments, json: boolean): Promise<number> {
   const targets = await reportTargets(given);
   const outcome = await reportingFailure(given, () => analyse(given, json));
   await stopHandlingInterrupts();
@@ -78,7 +78,7 @@ function exitCodeOf(report: MinimalFaultsReport): number {
   return doubtError(report)?.code ?? EXIT.ok;
 }
 
-async function analyse(given: Arguments, json: boolean): Promise<Outcome> {
+async function analyse(given: CommandArguments, json: boolean): Promise<Outcome> {
   const raw = rawOptions(given);
   const options = checkOptions(raw, "command");
   const limits = limitsIn(options);
@@ -129,7 +129,7 @@ function withDoubts(searches: readonly ReportInput[], doubts: NoteFields): Repor
 }
 
 /** Stands for the combinations that were not searched. Without it, a report could show only passed searches. */
-function unsearchedRun(given: Arguments, budgets: Budgets): Promise<ReportInput> {
+function unsearchedRun(given: CommandArguments, budgets: FaultCounts): Promise<ReportInput> {
   const [code, why] = interrupted.aborted
     ? [EXIT.interrupted, "was interrupted"]
     : [EXIT.stopped, "reached --max-seconds"];
@@ -154,14 +154,14 @@ function firstCommand(spec: string, raw: RawOptions, { breaking, declared }: Min
 async function declaredProperties(
   path: string,
   raw: RawOptions,
-  limits: Budgets,
-): Promise<(budgets: Budgets) => readonly DeclaredProperty[]> {
+  limits: FaultCounts,
+): Promise<(budgets: FaultCounts) => readonly DeclaredProperty[]> {
   const { secondsMax, properties } = checkOptions(raw, "command").search;
   const thread = new SpecThread<typeof import("../../check/minimal-faults/declared-thread.ts")>(
     new URL("../../check/minimal-faults/declared-thread.js", import.meta.url),
     { limits: preparingLimits(secondsMax) },
   );
-  const declaredWith = (budgets: Budgets): Promise<ModelProperties> =>
+  const declaredWith = (budgets: FaultCounts): Promise<ModelProperties> =>
     thread.call("propertiesOf", path, optionsWith(budgets, raw)).catch((error) => {
       if (!(error instanceof UserError)) throw error;
       throw new UserError(error.code, `with ${wordsOf(budgets).join(" ")}: ${error.message}`, error.place);
@@ -184,7 +184,7 @@ async function declaredProperties(
   return (budgets) => all.get(wordsOf(budgets).join())!.checked;
 }
 
-function limitsIn({ parameters }: CheckedOptions): Budgets {
+function limitsIn({ parameters }: CheckedOptions): FaultCounts {
   const unlimited = parameters.find(({ by, value }) => by === "faults" && isAny(value))?.name;
   if (unlimited !== undefined)
     throw wrongOption(

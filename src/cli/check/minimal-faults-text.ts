@@ -1,7 +1,7 @@
 /** The text of `--minimal-faults`: for each property, the smallest combinations of faults that violate it. */
 
 import { columns, hang, plural } from "../../base/text/layout.ts";
-import type { Breaking, Budgets, MinimalFaults } from "../../check/minimal-faults/minimal-faults.ts";
+import type { Breaking, FaultCounts, MinimalFaults } from "../../check/minimal-faults/minimal-faults.ts";
 import { assumedInWords } from "../../report/assumptions.ts";
 import type { NoteFields } from "../../report/notes.ts";
 import { noteLines } from "../../report/text/notes-text.ts";
@@ -10,9 +10,9 @@ import type { TypeCheck } from "../../report/type-check.ts";
 import { ANY, type FaultAmount } from "../../spec/faults/amounts.ts";
 
 export interface MinimalFaultsReport extends NoteFields, Omit<MinimalFaults, "breaking" | "declared"> {
-  readonly limits: Budgets;
+  readonly limits: FaultCounts;
   /** The fault budgets that --faults does not vary, such as the spec's defaults. They apply to every combination. */
-  readonly fixed: Budgets;
+  readonly fixed: FaultCounts;
   /** The faults of which every combination has any number; absent if there is none. */
   readonly unlimitedFaults?: readonly string[];
   readonly types?: TypeCheck | undefined;

@@ -2,11 +2,11 @@
 
 import { commaList } from "../../base/comma-list.ts";
 import { UserError } from "../../base/errors.ts";
-import type { Arguments } from "../../check/command-line/arguments.ts";
+import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { commandOptions } from "../../check/command-line/raw-options.ts";
 
 /** Loads the spec only if a value has a comma. */
-export async function withSingleProperties(given: Arguments): Promise<Arguments> {
+export async function withSingleProperties(given: CommandArguments): Promise<CommandArguments> {
   const flags = ["property", "skip-property"].filter((flag) =>
     given.values.get(flag)?.some((text) => text.includes(",")),
   );
@@ -24,7 +24,7 @@ export async function withSingleProperties(given: Arguments): Promise<Arguments>
 }
 
 /** Returns no names if the spec or an option is wrong. The command then meets the same error, and writes its reports. */
-async function propertyNames(given: Arguments): Promise<readonly string[]> {
+async function propertyNames(given: CommandArguments): Promise<readonly string[]> {
   // Every command loads this module, but few get here.
   const { specPath } = await import("../../check/load/spec-path.ts");
   const { SpecThread } = await import("../../check/load/spec-thread.ts");

@@ -5,7 +5,7 @@
  */
 
 import { displayPath } from "../../base/os/paths.ts";
-import { type Arguments, parseArguments } from "../../check/command-line/arguments.ts";
+import { type CommandArguments, parseArguments } from "../../check/command-line/arguments.ts";
 import { commandOptions } from "../../check/command-line/raw-options.ts";
 import { optionWords } from "../../check/options/option-words.ts";
 import { restoredFiles } from "../../check/options/tla-files.ts";
@@ -13,11 +13,11 @@ import { checkpointIn } from "../../check/stored-searches/checkpoints/checkpoint
 import { checkCommand } from "./check-command.ts";
 import { reportingFailure } from "./failed-reports.ts";
 
-export async function resumeCommand(given: Arguments, json: boolean): Promise<number> {
+export async function resumeCommand(given: CommandArguments, json: boolean): Promise<number> {
   return checkCommand(await reportingFailure(given, () => resumedArguments(given)), json);
 }
 
-function resumedArguments(given: Arguments): Arguments {
+function resumedArguments(given: CommandArguments): CommandArguments {
   const directory = given.spec!;
   const { about } = checkpointIn(directory);
   const { types, notePolicy, resources } = about;

@@ -3,7 +3,7 @@ import { setTimeout as timeout } from "node:timers/promises";
 import { UserError, wrongOption } from "../../base/errors.ts";
 import { interrupted, interruptible } from "../../base/os/interrupt.ts";
 import { plural } from "../../base/text/layout.ts";
-import type { Arguments } from "../../check/command-line/arguments.ts";
+import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { commandFeatures, commandOptions } from "../../check/command-line/raw-options.ts";
 import { reportTargets } from "../../check/command-line/report-files.ts";
 import { warn } from "../../check/command-line/terminal.ts";
@@ -31,7 +31,7 @@ const REMEDIES = {
 };
 
 export async function checkWithWalks(
-  given: Arguments,
+  given: CommandArguments,
   simulate: (adjust: CommandHooks["adjust"]) => Promise<FinishedRun>,
 ): Promise<number> {
   const began = performance.now();
@@ -58,7 +58,7 @@ function withTimeLeft(options: CheckedOptions, secondsUsed: number): CheckedOpti
   return { ...options, search: { ...options.search, secondsMax } };
 }
 
-async function writeWalks(given: Arguments): Promise<WrittenWalks> {
+async function writeWalks(given: CommandArguments): Promise<WrittenWalks> {
   const features = { check: { label: "check" }, ...commandFeatures(given) };
   for (const mode of ["minimalFaults", "check"] as const) refuseInMode(mode, features);
   const options = commandOptions(given);

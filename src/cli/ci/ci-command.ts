@@ -37,7 +37,7 @@ import { withSizes } from "../../changes/gate/sizes/sizes.ts";
 import { ciTypes } from "../../changes/gate/type-checks.ts";
 import { uncoveredIn, uncoveredText } from "../../changes/gate/uncovered.ts";
 import { repositoryRoot } from "../../changes/revisions/git.ts";
-import type { Arguments } from "../../check/command-line/arguments.ts";
+import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { givenWords, rawOptions, resources } from "../../check/command-line/raw-options.ts";
 import { documentText, paint, print, printOn, warn, width } from "../../check/command-line/terminal.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
@@ -48,7 +48,7 @@ import type { SourceRoot } from "../../report/source-root.ts";
 import { paintFor } from "../../report/text/style.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 
-export async function ciCommand(given: Arguments, json: boolean): Promise<number> {
+export async function ciCommand(given: CommandArguments, json: boolean): Promise<number> {
   try {
     return await ci(given, json);
   } catch (error) {
@@ -61,7 +61,7 @@ export async function ciCommand(given: Arguments, json: boolean): Promise<number
   }
 }
 
-async function ci(given: Arguments, json: boolean): Promise<number> {
+async function ci(given: CommandArguments, json: boolean): Promise<number> {
   const { values, flags } = given;
   if (json && flags.has("verbose"))
     throw wrongOption("--verbose has no effect with --format json; remove one");
@@ -232,7 +232,7 @@ const OF_WHOLE_RUN = [
 ];
 
 /** Returns the options that a check needs to fail again. */
-function repeatedWords(given: Arguments): string[] {
+function repeatedWords(given: CommandArguments): string[] {
   const flags = new Set([...given.flags].filter((flag) => !OF_WHOLE_RUN.includes(flag)));
   return givenWords({ ...given, flags }, OF_WHOLE_RUN);
 }
@@ -278,7 +278,7 @@ function isWrongConfig({ input, isScenario }: CiRow): boolean {
 }
 
 async function baseFor(
-  { values, flags }: Arguments,
+  { values, flags }: CommandArguments,
   config: LoadedConfig,
   { label }: WeakerRule,
 ): Promise<Base | null> {

@@ -8,7 +8,7 @@ import { displayPath } from "../../base/os/paths.ts";
 import { shellCommand } from "../../base/os/shell.ts";
 import { statOfInput } from "../../base/os/stat.ts";
 import { TIMER_MS_MAX } from "../../base/os/timers.ts";
-import type { Arguments } from "../../check/command-line/arguments.ts";
+import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { commandOptions, givenWords } from "../../check/command-line/raw-options.ts";
 import {
   categoryOfEnvironment,
@@ -31,7 +31,7 @@ import { refuseTla } from "../../check/options/tla-files.ts";
 import { reportConditions } from "../../real-code/conform/logs/conditions.ts";
 import type { JudgedLog } from "../../real-code/conform/logs/conform-thread.ts";
 import { STANDARD_INPUT } from "../../real-code/conform/logs/json-lines.ts";
-import type { Setup, SubjectInfo } from "../../real-code/conform/logs/subject.ts";
+import type { ConformSetup, SubjectInfo } from "../../real-code/conform/logs/subject.ts";
 import { notesText } from "../../report/text/notes-text.ts";
 import { FORMATS, type FormatInput } from "./conform-formats.ts";
 import { conformReport } from "./conform-report.ts";
@@ -43,7 +43,7 @@ const GRACE_MS = 3000;
 
 const USAGE = "usage: dscheck conform LOG... --map MAP SPEC";
 
-export async function conformCommand(typed: Arguments, json: boolean): Promise<number> {
+export async function conformCommand(typed: CommandArguments, json: boolean): Promise<number> {
   const specs = [...typed.specs.slice(0, -1).flatMap(expandWildcards), ...typed.specs.slice(-1)];
   const given = { ...typed, specs };
   const began = performance.now();
@@ -83,7 +83,7 @@ export async function conformCommand(typed: Arguments, json: boolean): Promise<n
   return report.exitCode;
 }
 
-function logFiles({ specs }: Arguments): readonly string[] {
+function logFiles({ specs }: CommandArguments): readonly string[] {
   const files = specs.slice(0, -1);
   if (files.length === 0) throw wrongOption(`conform requires a log file and a spec file; ${USAGE}`);
   const seen = new Set<string>();
@@ -99,7 +99,7 @@ function logFiles({ specs }: Arguments): readonly string[] {
   return files;
 }
 
-async function targetsOf(given: Arguments, map: string): Promise<Target[]> {
+async function targetsOf(given: CommandArguments, map: string): Promise<Target[]> {
   const targets = await reportTargets({
     ...given,
     specs: [...given.specs.map((file) => (file === STANDARD_INPUT ? "/dev/stdin" : file)), map],
@@ -111,7 +111,11 @@ async function targetsOf(given: Arguments, map: string): Promise<Target[]> {
   return targets;
 }
 
-async function setupOf(given: Arguments, map: string, targets: readonly Target[]): Promise<Setup> {
+async function setupOf(
+  given: CommandArguments,
+  map: string,
+  targets: readonly Target[],
+): Promise<ConformSetup> {
   const options = commandOptions(given);
   const isMerged = given.flags.has("merge");
   const unseenMax = numberOf(given, "unseen", /^\d{1,9}$/, "a whole number >= 0");
@@ -137,7 +141,7 @@ async function setupOf(given: Arguments, map: string, targets: readonly Target[]
   };
 }
 
-function numberOf({ values }: Arguments, name: string, form: RegExp, wanted: string): number | null {
+function numberOf({ values }: CommandArguments, name: string, form: RegExp, wanted: string): number | null {
   const text = values.get(name)?.[0];
   if (text !== undefined && !form.test(text)) throw wrongOption(`--${name} ${text}: expected ${wanted}`);
   return text === undefined ? null : Number(text);
@@ -145,7 +149,7 @@ function numberOf({ values }: Arguments, name: string, form: RegExp, wanted: str
 
 /** Distributes the logs over threads; each takes the next log when it is free. Results are in the order of `logs`. */
 async function judgeAll(
-  setup: Setup,
+  setup: ConformSetup,
   logs: readonly (readonly string[])[],
   onNote: OnNote,
 ): Promise<{ info: SubjectInfo; judged: JudgedLog[] }> {

@@ -16,7 +16,7 @@ import { repositoryPath, type SourceRoot, uriOf } from "../../report/source-root
 import { noteSummary } from "../../report/text/summary.ts";
 import type { ConformReport } from "./conform-report.ts";
 import { summaryOf } from "./conform-text.ts";
-import { type Finding, findingsOf, sentencesOf } from "./findings.ts";
+import { findingsOf, type LogFinding, sentencesOf } from "./findings.ts";
 
 export interface FormatInput {
   readonly report: ConformReport & NoteFields;
@@ -34,9 +34,9 @@ export const FORMATS: Readonly<Record<string, (input: FormatInput) => string>> =
   html,
 };
 
-function findingsAndNotes({ report }: FormatInput): Finding[] {
+function findingsAndNotes({ report }: FormatInput): LogFinding[] {
   const notes = (report.notes ?? []).map(
-    ({ id, message, location, fails }): Finding => ({
+    ({ id, message, location, fails }): LogFinding => ({
       rule: "dscheck/note",
       level: fails ? "error" : "warning",
       at: location ?? { file: report.file, line: 1 },

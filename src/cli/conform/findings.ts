@@ -4,9 +4,9 @@ import { grouped, plural } from "../../base/text/layout.ts";
 import type { Itf, Place } from "../../engine/step/trace.ts";
 import type {
   BrokenProperty,
+  LogMismatch,
   LogPlace,
   LogResult,
-  Mismatch,
   SpecValue,
   StepAt,
   WrongValue,
@@ -15,7 +15,7 @@ import { format } from "../../report/itf.ts";
 
 type Row = readonly [label: string, text: string];
 
-export interface Finding {
+export interface LogFinding {
   /** The SARIF rule id. */
   readonly rule: string;
   readonly level: "error" | "warning";
@@ -31,7 +31,7 @@ const VALUE_LENGTH_MAX = 160;
 const LINE_LENGTH_MAX = 400;
 const ROWS_MAX = 8;
 
-export function findingsOf(log: LogResult): Finding[] {
+export function findingsOf(log: LogResult): LogFinding[] {
   const { verdict, error, violation, mismatches, widest } = log;
   const found = [
     ...(mismatches.length === 0 ? [] : [mismatchFinding(log)]),
@@ -46,17 +46,17 @@ export function findingsOf(log: LogResult): Finding[] {
   return [
     { rule, level: "error", at: error, title: error.message, rows, location: null },
     ...found.map(
-      (one): Finding => ({ ...one, level: "warning", title: `in the behaviours explored, ${one.title}` }),
+      (one): LogFinding => ({ ...one, level: "warning", title: `in the behaviours explored, ${one.title}` }),
     ),
   ];
 }
 
-export function sentencesOf({ title, rows }: Finding): string[] {
+export function sentencesOf({ title, rows }: LogFinding): string[] {
   return [title, ...rows.map(([label, text]) => `${label}: ${text}`)];
 }
 
-function mismatchFinding({ mismatches, lines, frontier }: LogResult): Finding {
-  const [first, ...others] = mismatches as [Mismatch, ...Mismatch[]];
+function mismatchFinding({ mismatches, lines, frontier }: LogResult): LogFinding {
+  const [first, ...others] = mismatches as [LogMismatch, ...LogMismatch[]];
   const { cause, differences, conditions, reads, assumed, enabled, location } = first;
   const hasGuard = cause === "guard" && conditions.at(-1)?.refuses === true;
   const isOfState = (what: string): boolean =>
@@ -89,7 +89,7 @@ function mismatchFinding({ mismatches, lines, frontier }: LogResult): Finding {
   };
 }
 
-function violationFinding(violation: BrokenProperty, { files }: LogResult): Finding {
+function violationFinding(violation: BrokenProperty, { files }: LogResult): LogFinding {
   const { kind, property, instance, meaning, explanation, location, step, reads } = violation;
   const at = step ?? { file: files[0], line: 1 };
   const by =
@@ -114,11 +114,11 @@ function differenceText({ what, logged, spec }: WrongValue): string {
   return `${what}: the log has ${valueText(logged)}, the spec has ${valueText(spec)}`;
 }
 
-function conditionText({ text, value, location }: Mismatch["conditions"][number]): string {
+function conditionText({ text, value, location }: LogMismatch["conditions"][number]): string {
   return `${cut(text, VALUE_LENGTH_MAX)} is ${value}${placeText(location)}`;
 }
 
-function blockedText({ file, line, reason, differences }: Mismatch): string {
+function blockedText({ file, line, reason, differences }: LogMismatch): string {
   return [`${file}:${line}`, reason, ...differences.slice(0, 1).map(differenceText)].join(": ");
 }
 

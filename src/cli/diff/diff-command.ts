@@ -17,9 +17,9 @@ import { codeChanges } from "../../changes/diff/declared-texts.ts";
 import { checkVersions } from "../../changes/diff/diff-checks.ts";
 import { type VersionSource, type VersionThread, versionThread } from "../../changes/diff/diff-version.ts";
 import { type Inclusion, inclusionInParts } from "../../changes/diff/inclusion.ts";
-import type { Observation } from "../../changes/diff/observation.ts";
+import type { ObservedItems } from "../../changes/diff/observation.ts";
 import { specAtRevision } from "../../changes/revisions/old-spec.ts";
-import type { Arguments } from "../../check/command-line/arguments.ts";
+import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { notePolicyIn, resources } from "../../check/command-line/raw-options.ts";
 import { expectKinds, reportTargets, writeTexts } from "../../check/command-line/report-files.ts";
 import { jsonText, paint, print, width } from "../../check/command-line/terminal.ts";
@@ -42,7 +42,7 @@ const PAIRS_MAX = 1_000_000;
 /** The largest value of --max-states and --max-pairs: the ids of states and pairs must fit into keys and tables. */
 const LIMIT_MAX = 10_000_000;
 
-export async function diffCommand(given: Arguments, json: boolean): Promise<number> {
+export async function diffCommand(given: CommandArguments, json: boolean): Promise<number> {
   if (checksRepair(given)) return checkRepair(given, json);
   if (given.flags.has("reductions")) {
     expectOneSpec(given);
@@ -73,7 +73,7 @@ export async function diffCommand(given: Arguments, json: boolean): Promise<numb
 }
 
 /** The old version has the bug. One file may be both versions, with different parameters. */
-async function checkRepair(given: Arguments, json: boolean): Promise<number> {
+async function checkRepair(given: CommandArguments, json: boolean): Promise<number> {
   const scratch = temporaryDirectory("dscheck-diff");
   const scenario = await scenarioIn(given);
   const files = scenario === null ? given.specs : given.specs.with(0, scenario.spec);
@@ -96,7 +96,7 @@ async function checkRepair(given: Arguments, json: boolean): Promise<number> {
 }
 
 async function versionSources(
-  { specs, values }: Arguments,
+  { specs, values }: CommandArguments,
   scratch: string,
 ): Promise<readonly [VersionSource, VersionSource]> {
   const base = values.get("base")?.[0];
@@ -122,7 +122,7 @@ function fileSource(side: "old" | "new", given: string): VersionSource {
   return { side, path, name: displayPath(path), root: null };
 }
 
-function limitOf({ values }: Arguments, name: "max-states" | "max-pairs", otherwise: number): number {
+function limitOf({ values }: CommandArguments, name: "max-states" | "max-pairs", otherwise: number): number {
   const text = values.get(name)?.[0];
   if (text === undefined) return otherwise;
   const count = wholeNumber(text);
@@ -133,8 +133,8 @@ function limitOf({ values }: Arguments, name: "max-states" | "max-pairs", otherw
 }
 
 async function compare(
-  given: Arguments,
-  observation: Observation,
+  given: CommandArguments,
+  observation: ObservedItems,
   limits: DiffInput["limits"],
   sources: readonly [VersionSource, VersionSource],
 ): Promise<DiffInput> {

@@ -8,17 +8,17 @@
 import { commaList } from "../../base/comma-list.ts";
 import { wrongOption } from "../../base/errors.ts";
 import type { ParameterChange } from "../../changes/diff/behaviour-diff.ts";
-import type { CheckedVersion, Side } from "../../changes/diff/diff-version.ts";
+import type { CheckedVersion, VersionName } from "../../changes/diff/diff-version.ts";
 import type { GivenParameters } from "../../changes/diff/diff-worker.ts";
 import { changedPairs } from "../../changes/diff/paired.ts";
-import type { Arguments } from "../../check/command-line/arguments.ts";
+import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { withValues } from "../../check/options/changes.ts";
 import type { GivenParameter } from "../../check/options/option-table.ts";
 import { asAmount } from "../../spec/faults/amounts.ts";
 import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
 
 export interface DeclaringSide {
-  readonly side: Side;
+  readonly side: VersionName;
   /** For example `the old version (HEAD:specs/raft.ts)`. */
   readonly label: string;
   readonly parameters: Readonly<Record<string, Parameter>>;
@@ -28,7 +28,7 @@ type RunSide = DeclaringSide & Pick<CheckedVersion, "run">;
 
 interface Given extends GivenParameter {
   /** Null if the value applies to both versions. */
-  readonly side: Side | null;
+  readonly side: VersionName | null;
   readonly value: string;
 }
 
@@ -40,11 +40,11 @@ interface OfRepair {
 
 /** Returns the parameter values of each version. Throws a UserError for a malformed or inapplicable value. */
 export function sidesParameters(
-  words: Arguments,
+  words: CommandArguments,
   older: DeclaringSide,
   newer: DeclaringSide,
   ofRepair?: OfRepair,
-): Readonly<Record<Side, GivenParameters>> {
+): Readonly<Record<VersionName, GivenParameters>> {
   const given = givenTexts(words).map(({ text, by }) => readPair(text, by));
   for (const one of given) checkKnown(one, older, newer);
   const of = (side: DeclaringSide): GivenParameters =>
@@ -96,7 +96,7 @@ function checkRecorded(
 }
 
 /** Returns the parameter values for `--reductions`, which has only one version. */
-export function parametersOfOne(words: Arguments): GivenParameters {
+export function parametersOfOne(words: CommandArguments): GivenParameters {
   return givenTexts(words).map(({ text, by }) => {
     const { side, ...parameter } = readPair(text, by);
     if (side !== null)
@@ -116,7 +116,7 @@ export function parameterChanges(sides: readonly [RunSide, RunSide]): ParameterC
 }
 
 /** Returns the values from the command line, as the user wrote them. */
-export function givenTexts({ values }: Arguments): { text: string; by: Given["by"] }[] {
+export function givenTexts({ values }: CommandArguments): { text: string; by: Given["by"] }[] {
   return [
     ...(values.get("nodes") ?? []).map((value) => ({ text: `nodes=${value}`, by: "nodes" as const })),
     ...(values.get("set") ?? []).map((text) => ({ text, by: "set" as const })),

@@ -12,23 +12,23 @@
 import { wrongOption } from "../../base/errors.ts";
 import { isComplete } from "../../changes/diff/behaviours.ts";
 import type { ExploredVersion } from "../../changes/diff/diff-worker.ts";
-import type { Observation } from "../../changes/diff/observation.ts";
+import type { ObservedItems } from "../../changes/diff/observation.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 
 const ITEMS = ["actions", "action:", "variable:", "messages", "sent", "received", "ends"];
 
-const NOTHING: Observation = { actions: [], variables: [], sent: [], received: [], ends: false, items: [] };
+const NOTHING: ObservedItems = { actions: [], variables: [], sent: [], received: [], ends: false, items: [] };
 
 /** Parses the `--observe` items; the default is `actions`. Throws a UserError for a malformed or redundant item. */
-export function parseObservation(given: readonly string[]): Observation {
+export function parseObservation(given: readonly string[]): ObservedItems {
   const items = given.length === 0 ? ["actions"] : given;
   const repeated = items.find((item, at) => items.indexOf(item) !== at);
   if (repeated !== undefined) throw wrongOption(`--observe ${repeated} is given twice`);
   return items.reduce(withItem, { ...NOTHING, items });
 }
 
-function withItem(observed: Observation, item: string): Observation {
+function withItem(observed: ObservedItems, item: string): ObservedItems {
   const colon = item.indexOf(":");
   const kind = colon < 0 ? item : item.slice(0, colon);
   const names = colon < 0 ? null : item.slice(colon + 1).split(",");
@@ -92,7 +92,7 @@ function redundant(item: string, because: string): Error {
 
 /** Throws a UserError unless each observed action is in at least one version, and each observed variable is in both. */
 export function checkObservation(
-  observed: Observation,
+  observed: ObservedItems,
   sides: readonly { label: string; run: RunInfo }[],
 ): void {
   const known = [...new Set(sides.flatMap(({ run }) => run.declared.actions.map(({ name }) => name)))];

@@ -5,7 +5,7 @@
 import { isIP } from "node:net";
 import { EXIT } from "../../base/errors.ts";
 import { interrupted, interruptible } from "../../base/os/interrupt.ts";
-import type { Arguments } from "../../check/command-line/arguments.ts";
+import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { portOf } from "../../check/command-line/port.ts";
 import { rawOptions } from "../../check/command-line/raw-options.ts";
 import { documentText, print } from "../../check/command-line/terminal.ts";
@@ -17,7 +17,7 @@ import { checkOptions } from "../../check/options/options.ts";
 const STATES_MAX = 2_000_000;
 const SECONDS_MAX = 60;
 
-export async function exploreCommand(given: Arguments, json: boolean): Promise<number> {
+export async function exploreCommand(given: CommandArguments, json: boolean): Promise<number> {
   const port = portOf(given, 0);
   const host = given.values.get("host")?.[0] ?? "127.0.0.1";
   const options = checkOptions(

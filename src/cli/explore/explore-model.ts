@@ -19,17 +19,17 @@ import type { RunInfo } from "../../report/run-info.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { IgnoreOff } from "../../spec/state/ignoring.ts";
-import { type Link, type Path, parseLink } from "../../viewer/explore/api.ts";
+import { type ChoiceSequence, type Permalink, parseLink } from "../../viewer/explore/api.ts";
 import { backgroundSearch } from "../../viewer/explore/background-search.ts";
 import type { LiveModel } from "../../viewer/explore/server.ts";
-import { Session } from "../../viewer/explore/session.ts";
+import { ExploreSession } from "../../viewer/explore/session.ts";
 import { changeTest } from "../watch/watch-files.ts";
 
 export interface LoadedModel extends LiveModel {
   readonly spec: Spec;
   readonly model: Model;
   /** Returns the text of a scenario file for `path`. `spec` is the spec's path as the scenario should give it. */
-  readonly scenarioWith: (path: Path, spec: string) => Promise<string>;
+  readonly scenarioWith: (path: ChoiceSequence, spec: string) => Promise<string>;
 }
 
 export interface Loading {
@@ -66,7 +66,7 @@ export async function loadLiveModel(
       : asked;
     const instantiate = (): Model => loaded.instantiate(parameters);
     const model = choose(probed(instantiate().switchIgnoreOff(ignoreOff)), instantiate);
-    const session = new Session(model, {
+    const session = new ExploreSession(model, {
       placeOf: (location) => sourcePlace(location, loaded.bundle),
       rewrite: loaded.bundle.rewrite,
     });
@@ -112,7 +112,7 @@ function probed(model: Model): Model {
 }
 
 /** Returns the path that `--at` names. Throws a UserError if the model has no such path. */
-export function linkedPath(text: string, { run, session }: Pick<LiveModel, "run" | "session">): Link {
+export function linkedPath(text: string, { run, session }: Pick<LiveModel, "run" | "session">): Permalink {
   const link = parseLink(text.replace(/^#/, ""));
   if (link === null)
     throw wrongOption(
@@ -128,7 +128,12 @@ export function linkedPath(text: string, { run, session }: Pick<LiveModel, "run"
 }
 
 /** Formats `path` as a scenario. If a property first fails in the last state, the scenario's `expect` names it. */
-async function scenario(run: RunInfo, session: Session, path: Path, spec: string): Promise<string> {
+async function scenario(
+  run: RunInfo,
+  session: ExploreSession,
+  path: ChoiceSequence,
+  spec: string,
+): Promise<string> {
   const { path: found, cutShort, steps, failures } = session.describe(path);
   if (cutShort !== null) throw wrongOption(cutShort);
   if (steps.length === 0) throw wrongOption("no initial state is selected; select one before you save");

@@ -10,7 +10,7 @@ import { realPath, slashed } from "../../base/os/paths.ts";
 import { shellWord } from "../../base/os/shell.ts";
 import { columns } from "../../base/text/layout.ts";
 import { git } from "../../changes/revisions/git.ts";
-import type { Arguments } from "../../check/command-line/arguments.ts";
+import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { attempt } from "../../check/command-line/files.ts";
 import { print, width } from "../../check/command-line/terminal.ts";
 import { type Dependency, ownDependency, textsIn } from "./dependency.ts";
@@ -25,7 +25,7 @@ const NEVER_RUN =
 const NO_REPOSITORY =
   "No git repository tracks this folder yet. If it becomes a subfolder of one, run dscheck init again.";
 
-export async function initCommand({ spec: given, values }: Arguments): Promise<number> {
+export async function initCommand({ spec: given, values }: CommandArguments): Promise<number> {
   const named = resolve(given ?? ".");
   const pattern = values.get("pattern")?.[0];
   const start = (pattern === undefined ? tlaStart(named) : null) ?? (await startOf(pattern));

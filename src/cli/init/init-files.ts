@@ -6,7 +6,7 @@ import { jsonText } from "../../check/command-line/terminal.ts";
 import { type Dependency, manifestMistake, packed, textsIn, wrongDependency } from "./dependency.ts";
 import type { Location } from "./location.ts";
 import { readmePath, readmeText } from "./readme.ts";
-import type { Start } from "./start.ts";
+import type { Starter } from "./start.ts";
 import { nightlyPath, nightlyText, workflowLacks, workflowPath, workflowText } from "./workflow.ts";
 
 export interface InitFile {
@@ -29,7 +29,7 @@ export interface Project extends Location {
   readonly lockFile: string;
 }
 
-export function initFiles(project: Project, dscheck: Dependency, start: Start): readonly InitFile[] {
+export function initFiles(project: Project, dscheck: Dependency, start: Starter): readonly InitFile[] {
   const { directory, name, manager, lockFile } = project;
   const nothing = (): null => null;
   return [
@@ -106,7 +106,7 @@ export function initFiles(project: Project, dscheck: Dependency, start: Start): 
 }
 
 /** A project that already has its workflow gets no nightly one, because it may have such a job, or want none. */
-function workflowFiles(project: Project, start: Start): InitFile[] {
+function workflowFiles(project: Project, start: Starter): InitFile[] {
   const textOf = textsIn(project.directory);
   const lacks = (present: Buffer): string | null => workflowLacks(present.toString(), project);
   const gate = {
@@ -127,7 +127,7 @@ function workflowFiles(project: Project, start: Start): InitFile[] {
 }
 
 /** A project with its own configuration gets no README, because that would describe other checks. */
-function readmeFiles({ directory, manager }: Project, start: Start): InitFile[] {
+function readmeFiles({ directory, manager }: Project, start: Starter): InitFile[] {
   if (existsSync(join(directory, "dscheck.config.ts"))) return [];
   const what = "explains how to run and extend checks";
   return [

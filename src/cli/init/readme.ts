@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { posixWord } from "../../base/os/shell.ts";
 import { isTla } from "../../check/options/tla-files.ts";
 import { escaped } from "../../report/formats/markdown.ts";
-import type { Start } from "./start.ts";
+import type { Starter } from "./start.ts";
 import { WEAKER_LABEL } from "./workflow.ts";
 
 /** A project's own README stays as it is, so the text then gets another file. */
@@ -28,7 +28,7 @@ function sizesText(spec: string, run: string): string {
 }
 
 /** `run` starts a command of a package, such as `npx`. */
-export function readmeText({ spec, purposes }: Start, run: string): string {
+export function readmeText({ spec, purposes }: Starter, run: string): string {
   return `# Checks of the specs
 
 \`\`\`sh

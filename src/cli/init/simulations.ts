@@ -5,7 +5,7 @@
 import type { CheckConfig } from "../../changes/gate/config.ts";
 
 /** The values from which a simulation starts. `vary` raises them, but never switches a fault on. */
-export type Simulated = Pick<CheckConfig, "parameters" | "faults" | "properties">;
+export type SimulationStart = Pick<CheckConfig, "parameters" | "faults" | "properties">;
 
 /** The options of this simulation. It has no time limit, so its result is the same on every machine. */
 const OPTIONS: Partial<CheckConfig> = {
@@ -19,7 +19,7 @@ const OPTIONS: Partial<CheckConfig> = {
  * By pattern: the sizes that none of its runs has above 1. `vary` leaves some sizes fixed, so the simulation
  * starts higher.
  */
-export const LARGER_SIZES: Readonly<Record<string, Simulated["parameters"]>> = {
+export const LARGER_SIZES: Readonly<Record<string, SimulationStart["parameters"]>> = {
   lease: { duration: 2 },
   gossip: { deletions: 2 },
   consensus: { requests: 2, entriesMax: 2 },
@@ -31,6 +31,6 @@ export const SIMULATION_COMMENT = [
   "maxStates limits the work, so the result is the same on every machine. Raise it to search longer.",
 ];
 
-export function simulationOf(spec: string, simulated: Simulated): CheckConfig {
+export function simulationOf(spec: string, simulated: SimulationStart): CheckConfig {
   return { name: "walks", spec, ...simulated, ...OPTIONS };
 }

@@ -11,9 +11,9 @@ import { literal } from "../../report/formats/literals.ts";
 import { type Pattern, type PatternRun, readPatterns } from "../bugs/patterns.ts";
 import { withProgress } from "./paper-progress.ts";
 import { PAPER_PROTOCOLS, type Protocol } from "./paper-protocols.ts";
-import { LARGER_SIZES, SIMULATION_COMMENT, type Simulated, simulationOf } from "./simulations.ts";
+import { LARGER_SIZES, SIMULATION_COMMENT, type SimulationStart, simulationOf } from "./simulations.ts";
 
-export interface Start {
+export interface Starter {
   /** The path of the spec in the project. */
   readonly spec: string;
   /** The spec and the files that it imports. */
@@ -32,7 +32,7 @@ const SPEC = "specs/lock-service.ts";
 
 const packaged = (file: string): string => readFileSync(new URL(file, SPECS), "utf8");
 
-export async function startOf(patternId: string | undefined): Promise<Start> {
+export async function startOf(patternId: string | undefined): Promise<Starter> {
   if (patternId !== undefined) {
     const example = await findExample(patternId);
     return "runs" in example ? fromPattern(example) : fromProtocol(example);
@@ -55,7 +55,7 @@ async function findExample(id: string): Promise<Pattern | Protocol> {
   throw wrongOption(`--pattern ${id}: unknown pattern; choose one of ${ids}`);
 }
 
-function fromProtocol(protocol: Protocol): Start {
+function fromProtocol(protocol: Protocol): Starter {
   const spec = posix.join("specs", posix.basename(protocol.spec));
   const file = {
     path: spec,
@@ -76,7 +76,7 @@ function copiedText({ spec, progress }: Protocol): string {
   return progress === undefined ? text : withProgress(text, progress);
 }
 
-function fromPattern(pattern: Pattern): Start {
+function fromPattern(pattern: Pattern): Starter {
   const pathOf = (file: string): string =>
     posix.join("specs", posix.relative(posix.dirname(pattern.spec), file));
   const spec = pathOf(pattern.spec);
@@ -118,7 +118,7 @@ ${checks.join("")}  ],
 }
 
 /** A pattern is simulated with the values of its last run, the repaired one, and with its larger sizes. */
-function simulatedIn({ id, runs }: Pattern): Simulated {
+function simulatedIn({ id, runs }: Pattern): SimulationStart {
   const { parameters, properties } = runs.at(-1)!;
   return { parameters: { ...parameters, ...LARGER_SIZES[id] }, ...(properties && { properties }) };
 }
@@ -148,7 +148,7 @@ function runText(
   return checkText([shows], { name, spec, ...check });
 }
 
-function simulationText(spec: string, simulated: Simulated): string {
+function simulationText(spec: string, simulated: SimulationStart): string {
   return checkText(SIMULATION_COMMENT, simulationOf(spec, simulated));
 }
 

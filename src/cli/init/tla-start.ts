@@ -1,13 +1,13 @@
 /** `dscheck init` in a project that already has TLA+ models: configures checks for them instead of writing a spec. */
 import { join, posix } from "node:path";
 import { namesIn } from "../../check/command-line/files.ts";
-import type { Start } from "./start.ts";
+import type { Starter } from "./start.ts";
 
 /** The search for models descends at most this many directories. */
 const DEPTH_MAX = 3;
 
 /** Returns null if the project has no `.tla` file with a `.cfg` file of the same name. */
-export function tlaStart(directory: string): Start | null {
+export function tlaStart(directory: string): Starter | null {
   const specs = modelsIn(directory, ".", 0);
   const [first] = specs;
   if (first === undefined) return null;

@@ -5,7 +5,7 @@ import { interrupted, interruptible, stopHandlingInterrupts } from "../../base/o
 import { clock, plural } from "../../base/text/layout.ts";
 import { mutate } from "../../changes/mutate/mutate.ts";
 import { readMutants } from "../../changes/mutate/read-mutants.ts";
-import type { Arguments } from "../../check/command-line/arguments.ts";
+import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { commandOptions } from "../../check/command-line/raw-options.ts";
 import { jsonText, paint, print, width } from "../../check/command-line/terminal.ts";
 import { specPath } from "../../check/load/spec-path.ts";
@@ -17,7 +17,7 @@ import { judgementOf } from "../../report/conclusion.ts";
 import { notesText } from "../../report/text/notes-text.ts";
 import { mutationText } from "./mutation-text.ts";
 
-export async function mutateCommand(given: Arguments, json: boolean): Promise<number> {
+export async function mutateCommand(given: CommandArguments, json: boolean): Promise<number> {
   const options = commandOptions(given);
   refuseTla(given.spec!, "mutate", "mutate can change only TypeScript source code");
   const path = specPath(given.spec!);

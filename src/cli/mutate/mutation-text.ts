@@ -3,7 +3,7 @@
 import { grouped, hang, plural } from "../../base/text/layout.ts";
 import { countOf, type TriedChange } from "../../changes/mutate/judge.ts";
 import type { MutationReport } from "../../changes/mutate/mutate.ts";
-import type { Counts } from "../../changes/mutate/search.ts";
+import type { SearchedCounts } from "../../changes/mutate/search.ts";
 import type { Paint } from "../../report/text/style.ts";
 
 const NUMBER_COLUMNS = 6;
@@ -33,7 +33,7 @@ function changeLines({ line, before, after }: TriedChange, remark: string, paint
   ].map((one, at) => `${(at === 0 ? String(line) : "").padStart(NUMBER_COLUMNS)} ${one}`);
 }
 
-function difference({ outcome, states }: TriedChange, original: Counts): string {
+function difference({ outcome, states }: TriedChange, original: SearchedCounts): string {
   if (states === null) return "undecided: the search ran out of time or memory";
   const ofStates = `${plural(states.distinct, "state")} instead of ${grouped(original.distinct)}`;
   if (outcome === "undecided")

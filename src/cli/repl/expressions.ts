@@ -13,18 +13,18 @@ import { didYouMean } from "../../spec/did-you-mean.ts";
 import { messageOf, SpecError } from "../../spec/errors.ts";
 import type { FrontEnd } from "../../spec/model/front-end.ts";
 import { Unordered } from "../../spec/values/unordered.ts";
-import type { Asked, Question } from "../../viewer/explore/session.ts";
+import type { QueryContext, StateQuery } from "../../viewer/explore/session.ts";
 import { wrongLine } from "./commands.ts";
-import type { Meaning } from "./names.ts";
+import type { NameEvaluator } from "./names.ts";
 
 export interface Expressions {
   /** Returns all names that an expression can use, other than JavaScript's globals. */
   names(): string[];
   /** Compiles an expression into a function. Syntax errors and errors during evaluation are thrown as UserErrors. */
-  compile(text: string): Promise<Question<unknown>>;
+  compile(text: string): Promise<StateQuery<unknown>>;
 }
 
-export function typeScriptExpressions(meanings: ReadonlyMap<string, Meaning>): Expressions {
+export function typeScriptExpressions(meanings: ReadonlyMap<string, NameEvaluator>): Expressions {
   const bindings = new Map<string, unknown>();
   const scope = new Proxy(Object.create(null) as object, {
     // Report every name as present, so that an assignment to a new name calls `set` below.
@@ -32,11 +32,11 @@ export function typeScriptExpressions(meanings: ReadonlyMap<string, Meaning>): E
     get: (_, name) => (typeof name === "string" ? lookUp(name) : undefined),
     set: (_, name, value) => bind(String(name), value),
   });
-  let current: Asked | null = null;
+  let current: QueryContext | null = null;
   const names = (): string[] => [...meanings.keys(), ...bindings.keys()];
   return { names, compile };
 
-  async function compile(text: string): Promise<Question<unknown>> {
+  async function compile(text: string): Promise<StateQuery<unknown>> {
     const code = await codeOf(text);
     // Use strict mode, so that writing to a frozen value throws. Strict mode forbids `with`, so `with` goes outside.
     const evaluate = functionOf(`with (${SCOPE}) return (() => { "use strict"; return ${code}; })();`, text);

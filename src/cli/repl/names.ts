@@ -19,17 +19,17 @@ import type { State, StateView } from "../../spec/state/state.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Cell, Network, PerNode, PerPair } from "../../spec/state/variables.ts";
 import { type Id, isId, membersOf, nameOfId } from "../../spec/values/ids.ts";
-import type { Asked } from "../../viewer/explore/session.ts";
+import type { QueryContext } from "../../viewer/explore/session.ts";
 
-export type Meaning = (asked: Asked) => unknown;
+export type NameEvaluator = (asked: QueryContext) => unknown;
 
 /** Returns the names that expressions can use. If names clash, a variable wins over an id, and an id over the rest. */
 export function namesOf(
   model: Model,
   parameters: Readonly<Record<string, ParameterValue>>,
-): ReadonlyMap<string, Meaning> {
-  const names = new Map<string, Meaning>();
-  const name = (text: string, meaning: Meaning): void => {
+): ReadonlyMap<string, NameEvaluator> {
+  const names = new Map<string, NameEvaluator>();
+  const name = (text: string, meaning: NameEvaluator): void => {
     if (!names.has(text)) names.set(text, meaning);
   };
   for (const variable of model.variables)

@@ -7,14 +7,14 @@
 import { createInterface, type Interface } from "node:readline";
 import { EXIT, UserError } from "../../base/errors.ts";
 import { logLine } from "../../base/text/printable.ts";
-import type { Arguments } from "../../check/command-line/arguments.ts";
+import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { commandOptions } from "../../check/command-line/raw-options.ts";
 import { paint, printOn } from "../../check/command-line/terminal.ts";
 import type { Beginning } from "./repl-thread.ts";
 import { PROMPT, runScript } from "./script.ts";
 import { beginSession } from "./session.ts";
 
-export async function replCommand(given: Arguments): Promise<number> {
+export async function replCommand(given: CommandArguments): Promise<number> {
   const options = commandOptions(given);
   const at = given.values.get("at")?.[0] ?? null;
   const run = process.stdin.isTTY === true ? converse : runScript;

@@ -17,7 +17,7 @@ import {
   violationLines,
   whyLines,
 } from "../../report/text/trace-text.ts";
-import type { Offer, StateAnswer } from "../../viewer/explore/api.ts";
+import type { StateAnswer, StepOption } from "../../viewer/explore/api.ts";
 
 /** How many enabled steps are listed automatically. The command `steps` lists them all. */
 const LISTED_MAX = 24;
@@ -118,7 +118,7 @@ export function replText(run: ShownRun, { paint, width }: Pick<TextOptions, "pai
     });
   }
 
-  function rows(offer: Offer, now: StateAnswer): string[][] {
+  function rows(offer: StepOption, now: StateAnswer): string[][] {
     const messages = MESSAGE_WORDS.flatMap((word) =>
       offer[word].map((one) => [word, `${one.from ?? ""}->${format(one.to)}  ${messageText(one)}`]),
     );
@@ -130,7 +130,7 @@ export function replText(run: ShownRun, { paint, width }: Pick<TextOptions, "pai
   }
 
   /** Summarizes a step's effects in one line, most important first. Mentions budgets only if nothing else changes. */
-  function summaryOf(offer: Offer, now: StateAnswer): string {
+  function summaryOf(offer: StepOption, now: StateAnswer): string {
     const own = offer.changes.filter(({ path }) => !run.budgets.includes(path));
     const changes = own.length > 0 ? own : offer.changes;
     // If all changed paths share a prefix such as `server[n1].`, omit it: the action already names that node.
@@ -169,7 +169,7 @@ export function replText(run: ShownRun, { paint, width }: Pick<TextOptions, "pai
 const ABOUT_ACTIONS: ReadonlySet<ViolationKind> = new Set(["deadlock", "assertion", "action-error"]);
 
 /** Returns remarks on an enabled step: the properties it would newly violate, and whether it revisits a state. */
-function remarks({ violates, repeats }: Offer, { failures, steps }: StateAnswer): string[] {
+function remarks({ violates, repeats }: StepOption, { failures, steps }: StateAnswer): string[] {
   const isNew = (name: string): boolean =>
     !failures.some(({ kind, property }) => kind === "invariant" && property === name);
   const news = violates.filter(isNew);

@@ -16,8 +16,8 @@ import { Stepper } from "../../engine/step/stepper.ts";
 import type { Itf } from "../../engine/step/trace.ts";
 import { asSpecCall } from "../../search/spec-calls.ts";
 import { asAmount } from "../../spec/faults/amounts.ts";
-import type { Path, StateAnswer } from "../../viewer/explore/api.ts";
-import type { Found, Question } from "../../viewer/explore/session.ts";
+import type { ChoiceSequence, StateAnswer } from "../../viewer/explore/api.ts";
+import type { QueryResult, StateQuery } from "../../viewer/explore/session.ts";
 import { type LoadedModel, linkedPath, loadLiveModel } from "../explore/explore-model.ts";
 import { wrongLine } from "./commands.ts";
 import { type Expressions, printable, tlaExpressions, typeScriptExpressions } from "./expressions.ts";
@@ -31,11 +31,11 @@ export interface Beginning {
   readonly at: string | null;
 }
 
-export interface Opened {
+export interface ReplOpening {
   readonly run: LoadedModel["run"];
   /** The parameters that differ from their defaults, as `name=value`. */
   readonly set: readonly string[];
-  readonly path: Path;
+  readonly path: ChoiceSequence;
   /** The names that expressions can use. */
   readonly names: readonly string[];
   /** The last release of each former model of the spec. */
@@ -49,7 +49,7 @@ let model: LoadedModel | null = null;
 let options: CheckedOptions | null = null;
 let expressions: Expressions | null = null;
 
-export async function open(beginning: Beginning): Promise<Opened> {
+export async function open(beginning: Beginning): Promise<ReplOpening> {
   const { file, at } = beginning;
   options = beginning.options;
   if (![".yaml", ".yml", ".json"].includes(extname(file))) {
@@ -78,7 +78,7 @@ export async function open(beginning: Beginning): Promise<Opened> {
   return use(loaded, loaded.session.pathOf(trace));
 }
 
-function use(loaded: LoadedModel, path: Path): Opened {
+function use(loaded: LoadedModel, path: ChoiceSequence): ReplOpening {
   model?.dispose();
   model = loaded;
   const { run, spec } = loaded;
@@ -102,14 +102,14 @@ function use(loaded: LoadedModel, path: Path): Opened {
  * Reloads the spec and carries the path over as far as possible. If loading fails, the old spec stays active. `remark`
  * is a message for the user if the reload shortened the path or changed its states; else null.
  */
-export async function reload(path: Path): Promise<{ opened: Opened; remark: string | null }> {
+export async function reload(path: ChoiceSequence): Promise<{ opened: ReplOpening; remark: string | null }> {
   const old = model!;
   const next = await loadLiveModel(old.run.file, options!, "repl");
   const carried = old.session.carriedOver(path, next.session);
   return { opened: use(next, carried.path), remark: carried.told };
 }
 
-export function describe(path: Path): StateAnswer {
+export function describe(path: ChoiceSequence): StateAnswer {
   return asked(() => model!.session.describe(path));
 }
 
@@ -118,7 +118,10 @@ export function isOutdated(): boolean {
 }
 
 /** Evaluates an expression. `names` includes any binding that this expression has created. */
-export async function evaluate(path: Path, text: string): Promise<{ value: Itf; names: readonly string[] }> {
+export async function evaluate(
+  path: ChoiceSequence,
+  text: string,
+): Promise<{ value: Itf; names: readonly string[] }> {
   const question = await expressions!.compile(text);
   const shown = (answer: unknown): Itf =>
     model!.model.frontEnd === null ? toItf(printable(answer)) : (answer as Itf);
@@ -127,9 +130,14 @@ export async function evaluate(path: Path, text: string): Promise<{ value: Itf; 
 }
 
 /** Searches for a state in which an expression is true. The search ends when `stop[0]` becomes non-zero. */
-export async function find(path: Path, text: string, statesMax: number, stop: Int32Array): Promise<Found> {
+export async function find(
+  path: ChoiceSequence,
+  text: string,
+  statesMax: number,
+  stop: Int32Array,
+): Promise<QueryResult> {
   const question = await expressions!.compile(text);
-  const test: Question<boolean> = (state) => {
+  const test: StateQuery<boolean> = (state) => {
     const answer = inCall(question)(state);
     if (typeof answer === "boolean") return answer;
     throw wrongLine(
@@ -142,12 +150,12 @@ export async function find(path: Path, text: string, statesMax: number, stop: In
 }
 
 /** Returns the text of a scenario file for `path`. The file refers to the spec as `spec`. */
-export function scenario(path: Path, spec: string): Promise<string> {
+export function scenario(path: ChoiceSequence, spec: string): Promise<string> {
   return model!.scenarioWith(path, spec);
 }
 
 /** Evaluates `question` as a spec call named "the expression", so that a message can name it if it hangs. */
-function inCall(question: Question<unknown>): Question<unknown> {
+function inCall(question: StateQuery<unknown>): StateQuery<unknown> {
   return (state) => asSpecCall("the expression", () => question(state));
 }
 

@@ -11,7 +11,7 @@ import { printOn } from "../../check/command-line/terminal.ts";
 import { withModelOf } from "../../check/stored-searches/upgrade/former-model.ts";
 import { MODEL_OF } from "../../spec/variants/former-models.ts";
 import type { Beginning } from "./repl-thread.ts";
-import { beginSession, type Session } from "./session.ts";
+import { beginSession, type ReplSession } from "./session.ts";
 
 export const PROMPT = "> ";
 
@@ -32,7 +32,7 @@ export async function runScript(beginning: Beginning): Promise<void> {
   await walk.end();
 }
 
-async function runLine(walk: Session, line: string, number: number): Promise<boolean> {
+async function runLine(walk: ReplSession, line: string, number: number): Promise<boolean> {
   await printOn(`${PROMPT}${line}\n`);
   try {
     return await walk.run(line);
@@ -45,7 +45,7 @@ async function runLine(walk: Session, line: string, number: number): Promise<boo
 /** Returns the release whose model takes the last line as a step; null if there is none. */
 async function releaseThatFits(
   beginning: Beginning,
-  walk: Session,
+  walk: ReplSession,
   lines: readonly string[],
 ): Promise<string | null> {
   for (const release of walk.formerModels)
@@ -54,7 +54,7 @@ async function releaseThatFits(
 }
 
 async function endsWithStep(beginning: Beginning, lines: readonly string[]): Promise<boolean> {
-  let trial: Session | null = null;
+  let trial: ReplSession | null = null;
   try {
     trial = await beginSession(beginning, async () => {});
     return await trial.takesAfter(lines.slice(0, -1), lines.at(-1)!);
@@ -66,7 +66,11 @@ async function endsWithStep(beginning: Beginning, lines: readonly string[]): Pro
   }
 }
 
-async function startAgain(beginning: Beginning, release: string, lines: readonly string[]): Promise<Session> {
+async function startAgain(
+  beginning: Beginning,
+  release: string,
+  lines: readonly string[],
+): Promise<ReplSession> {
   await printOn(
     `Line ${lines.length} needs the model that the spec had in dscheck ${release}. The script starts again with ${MODEL_OF}=${release}.\n\n`,
   );

@@ -15,10 +15,10 @@ import { SpecThread } from "../../check/load/spec-thread.ts";
 import { NoteLog } from "../../check/notes/note-log.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { MODEL_OF } from "../../spec/variants/former-models.ts";
-import { linkText, type Path, type StateAnswer } from "../../viewer/explore/api.ts";
+import { type ChoiceSequence, linkText, type StateAnswer } from "../../viewer/explore/api.ts";
 import { COMMAND_NAMES, type CommandName, commandIn, helpLines, wrongLine } from "./commands.ts";
 import { replText } from "./repl-text.ts";
-import type { Beginning, Opened } from "./repl-thread.ts";
+import type { Beginning, ReplOpening } from "./repl-thread.ts";
 
 /** The default of --max-states for `until`. A model with three servers takes about ten seconds to get this far. */
 const STATES_MAX = 10_000;
@@ -35,27 +35,27 @@ type Print = (text: string) => Promise<void>;
 
 interface Loaded {
   readonly thread: ReplThread;
-  readonly opened: Opened;
+  readonly opened: ReplOpening;
   readonly here: StateAnswer;
 }
 
 /** Loads the spec, and prints the first state or the given path. */
-export async function beginSession(beginning: Beginning, print: Print): Promise<Session> {
+export async function beginSession(beginning: Beginning, print: Print): Promise<ReplSession> {
   const thread = startThread();
   const opened = await thread.call("open", beginning);
   const here = await thread.call("describe", opened.path);
-  const session = new Session(beginning, print, { thread, opened, here });
+  const session = new ReplSession(beginning, print, { thread, opened, here });
   await session.printOpening();
   return session;
 }
 
-export class Session {
+export class ReplSession {
   readonly #beginning: Beginning;
   readonly #print: Print;
   /** Non-zero if a search must stop; read by `find` in repl-thread.ts. */
   readonly #stop = new Int32Array(new SharedArrayBuffer(4));
   #thread: ReplThread;
-  #opened: Opened;
+  #opened: ReplOpening;
   /** The last state of the path. */
   #here: StateAnswer;
   #saidOutdated = false;
@@ -260,7 +260,7 @@ export class Session {
   }
 
   /** Advances to `path`, which must extend the current path, and prints each new step. */
-  async #advance(path: Path): Promise<void> {
+  async #advance(path: ChoiceSequence): Promise<void> {
     let news: string[] = [];
     for (let length = this.#here.path.length + 1; length <= path.length; length++) {
       const before = this.#here;
@@ -286,7 +286,7 @@ export class Session {
     await this.#offer();
   }
 
-  async #moveTo(path: Path): Promise<void> {
+  async #moveTo(path: ChoiceSequence): Promise<void> {
     this.#here = await this.#thread.call("describe", path);
   }
 

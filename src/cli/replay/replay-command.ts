@@ -2,7 +2,7 @@
 
 import { EXIT } from "../../base/errors.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../base/os/interrupt.ts";
-import type { Arguments } from "../../check/command-line/arguments.ts";
+import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { inputsOfSpec } from "../../check/command-line/inputs.ts";
 import { notePolicyIn } from "../../check/command-line/raw-options.ts";
 import { expectKinds, reportTargets, writeReports } from "../../check/command-line/report-files.ts";
@@ -17,7 +17,7 @@ import { distinctNotes, noteFields } from "../../report/notes.ts";
 import { notesText } from "../../report/text/notes-text.ts";
 import { replayText } from "./replay-text.ts";
 
-export async function replayCommand(given: Arguments, json: boolean): Promise<number> {
+export async function replayCommand(given: CommandArguments, json: boolean): Promise<number> {
   const targets = await reportTargets(given);
   expectKinds(targets, LIMITED_REPORTS.replay, "replay");
   const notePolicy = notePolicyIn(given);

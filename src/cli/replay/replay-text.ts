@@ -4,11 +4,16 @@ import { hang } from "../../base/text/layout.ts";
 import { logLine } from "../../base/text/printable.ts";
 import type { Violation } from "../../engine/step/trace.ts";
 import type { RunInfo } from "../../report/run-info.ts";
-import { modelInWords, outcomeLines, type Replayed } from "../../report/text/replay-lines.ts";
+import { modelInWords, outcomeLines, type ReplaySummary } from "../../report/text/replay-lines.ts";
 import { causeLines, type TextOptions, violationLines } from "../../report/text/trace-text.ts";
 
 /** `ending` holds the trace. If the last state of the trace has a violation, `ending` also describes that. */
-export function replayText(run: RunInfo, report: Replayed, ending: Violation, options: TextOptions): string {
+export function replayText(
+  run: RunInfo,
+  report: ReplaySummary,
+  ending: Violation,
+  options: TextOptions,
+): string {
   const { paint, width } = options;
   const settings = Object.entries(run.parameters).map(([name, value]) => `${name}=${value}`);
   const title = [
@@ -24,7 +29,7 @@ export function replayText(run: RunInfo, report: Replayed, ending: Violation, op
   return `${blocks.map((lines) => lines.join("\n").replace(/\n+$/, "")).join("\n\n")}\n`;
 }
 
-function lastLines(report: Replayed, ending: Violation, { paint, width }: TextOptions): string[] {
+function lastLines(report: ReplaySummary, ending: Violation, { paint, width }: TextOptions): string[] {
   const ofClaim = report.expected && (report.expected.met ? paint.good : paint.bad);
   const colours: Record<string, ((text: string) => string) | null> = {
     Differs: paint.unsure,

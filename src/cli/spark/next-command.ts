@@ -2,7 +2,7 @@
 
 import { shellCommand } from "../../base/os/shell.ts";
 import { outlookOf } from "../../check/advice/outlook.ts";
-import type { Arguments } from "../../check/command-line/arguments.ts";
+import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { givenWords } from "../../check/command-line/raw-options.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 
@@ -12,7 +12,7 @@ const SECRET = /^[^=]*(secret|password|token|key)/i;
 /** Replaces the command for a longer search, which would start again on this machine and ignore the stored states. */
 export function continuedOnSpark<Run extends Pick<FinishedRun, "run" | "result">>(
   finished: Run,
-  given: Arguments,
+  given: CommandArguments,
 ): Run {
   const { run, result } = finished;
   if (run.next?.longer == null) return finished;

@@ -2,7 +2,7 @@
 
 import { EXIT, UserError, wrongOption } from "../../base/errors.ts";
 import { statOfInput } from "../../base/os/stat.ts";
-import type { Arguments } from "../../check/command-line/arguments.ts";
+import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { rawOptions } from "../../check/command-line/raw-options.ts";
 import { reportTargets } from "../../check/command-line/report-files.ts";
 import { specPath } from "../../check/load/spec-path.ts";
@@ -12,7 +12,7 @@ import { checkHere } from "../../check/run/in-this-process.ts";
 import { RunningTypeCheck } from "../../check/types/beside-search.ts";
 import { typeRequest } from "../../check/types/type-request.ts";
 import type { ClusterStorage } from "../../spark/setup/partitions.ts";
-import type { DriverOptions } from "../../spark/spark-driver.ts";
+import type { SparkDriverOptions } from "../../spark/spark-driver.ts";
 import { sparkSearch } from "../../spark/spark-search.ts";
 import { hasText, runAndReport } from "../check/check-command.ts";
 import { continuedOnSpark } from "./next-command.ts";
@@ -20,7 +20,7 @@ import { continuedOnSpark } from "./next-command.ts";
 /** The default of --max-memory for each process that expands states. Spark runs one process per concurrent task. */
 const PROCESS_BYTES = 2 ** 30;
 
-export async function sparkCommand(given: Arguments, json: boolean): Promise<number> {
+export async function sparkCommand(given: CommandArguments, json: boolean): Promise<number> {
   // Windows cannot work: the driver needs a Unix socket, and by default the cluster runs this machine's Node.js.
   if (process.platform === "win32")
     throw new UserError(
@@ -48,7 +48,7 @@ export async function sparkCommand(given: Arguments, json: boolean): Promise<num
   return report.exitCode;
 }
 
-function sparkOptions({ values }: Arguments): { spark: DriverOptions; storage: ClusterStorage } {
+function sparkOptions({ values }: CommandArguments): { spark: SparkDriverOptions; storage: ClusterStorage } {
   const needed = (name: string, example: string): string => {
     const [value] = values.get(name) ?? [];
     if (value === undefined) throw wrongOption(`dscheck spark needs --${name}, such as --${name} ${example}`);

@@ -4,14 +4,14 @@ import { EXIT, wrongOption } from "../../base/errors.ts";
 import { interrupted, interruptible } from "../../base/os/interrupt.ts";
 import { commitsAtOnce } from "../../base/os/memory.ts";
 import { processorCount } from "../../base/os/processors.ts";
-import type { Arguments } from "../../check/command-line/arguments.ts";
+import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { commandOptions, resources } from "../../check/command-line/raw-options.ts";
 import { documentText, paint, print, printOn } from "../../check/command-line/terminal.ts";
 import { readBugs, recordedCheck } from "../bugs/registry.ts";
 import { readManifest, runSuite } from "./suite.ts";
 import { suiteEnd, suiteHeader, suiteRowLines } from "./suite-text.ts";
 
-export async function suiteCommand(given: Arguments, json: boolean): Promise<number> {
+export async function suiteCommand(given: CommandArguments, json: boolean): Promise<number> {
   commandOptions(given);
   const published = (await readBugs()).flatMap((bug) => bug.runs.map((run) => recordedCheck(bug, run)));
   const rows = [...(await readManifest()), ...published]

@@ -6,7 +6,7 @@ import { EXIT, UserError, wrongOption } from "../../base/errors.ts";
 import { makeDirectory, obstacleTo, refusalOf } from "../../base/files/outputs.ts";
 import { shellCommand } from "../../base/os/shell.ts";
 import { reading, statOf } from "../../base/os/stat.ts";
-import { type Arguments, parseArguments, wantsJson } from "../../check/command-line/arguments.ts";
+import { type CommandArguments, parseArguments, wantsJson } from "../../check/command-line/arguments.ts";
 import { attempt } from "../../check/command-line/files.ts";
 import { inputsAtRisk, outputOf, TLA_TRACE } from "../../check/command-line/output-files.ts";
 import { commandFeatures, formatOf } from "../../check/command-line/raw-options.ts";
@@ -19,7 +19,7 @@ import type { CheckedOptions } from "../../check/options/options.ts";
 import { isTla } from "../../check/options/tla-files.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { tlcModule, tlcTrace } from "../../report/formats/tlc-trace.ts";
-import type { Task } from "../../search/methods/search-kind.ts";
+import type { WorkerTask } from "../../search/methods/search-kind.ts";
 import type { SearchOptions } from "../../search/options.ts";
 import { firstPlan, type Plan } from "../../search/plan/plan.ts";
 import { NO_MESSAGE_FIELDS } from "../../spec/front-end/guesses.ts";
@@ -70,7 +70,7 @@ function styleOf(line: readonly string[]): OutputStyle {
 }
 
 /** Returns the absolute paths of the spec's modules. After a syntax error, only those that were read before it. */
-async function modulesOf({ spec, values }: Arguments): Promise<string[]> {
+async function modulesOf({ spec, values }: CommandArguments): Promise<string[]> {
   const { filesOfTla } = await import("../../check/load/tla-bundle.ts");
   const [config] = values.get("config") ?? [];
   const { files } = filesOfTla(resolve(spec!), {
@@ -84,7 +84,7 @@ async function modulesOf({ spec, values }: Arguments): Promise<string[]> {
 async function check(
   line: readonly string[],
   run: TlcRun,
-  given: Arguments,
+  given: CommandArguments,
   log: RunningLog,
 ): Promise<FinishedRun> {
   const seed = seedOf(run);
@@ -130,7 +130,7 @@ function noteIgnored(flags: string, why: string): void {
   process.stderr.write(`dscheck: ignoring ${flags}: ${why}\n`);
 }
 
-function checkOf(run: TlcRun): Arguments {
+function checkOf(run: TlcRun): CommandArguments {
   const given = parseArguments(["check", ...run.words]);
   const usageOf = (flag: string) => (run.given.has(flag) ? { label: flag } : undefined);
   const features: Features = {
@@ -151,18 +151,22 @@ function seedOf({ given }: TlcRun): number | undefined {
   return text === undefined ? undefined : Number(BigInt.asUintN(31, BigInt(text)));
 }
 
-function withTask({ asked }: Plan, task: Task): Pick<SearchOptions, "plan" | "task"> {
+function withTask({ asked }: Plan, task: WorkerTask): Pick<SearchOptions, "plan" | "task"> {
   return { plan: firstPlan({ ...asked, method: task.name === "ordered" ? "ordered" : "simulation" }), task };
 }
 
-async function taskOf(run: TlcRun, given: Arguments, walks: Walks | undefined): Promise<Task | null> {
+async function taskOf(
+  run: TlcRun,
+  given: CommandArguments,
+  walks: Walks | undefined,
+): Promise<WorkerTask | null> {
   if (walks !== undefined) return { name: "tlc-walks", walks };
   const { isDepthFirst } = run;
   const dump = await dumpOf(run, given);
   return dump !== undefined || isDepthFirst ? { name: "ordered", dump, isDepthFirst } : null;
 }
 
-async function walksOf(run: TlcRun, given: Arguments, seed: number): Promise<Walks> {
+async function walksOf(run: TlcRun, given: CommandArguments, seed: number): Promise<Walks> {
   const settings = run.given.get("-simulate")!.flatMap((list) => list.split(","));
   const other = settings.find((one) => !/^(num=[1-9]\d*|file=.+)$/.test(one));
   if (other !== undefined)
@@ -194,7 +198,7 @@ function exitCodeOf(
 }
 
 /** Reads `-dump`. As for `-dumpTrace`, unsupported formats and invalid paths are refused before the search. */
-async function dumpOf(run: TlcRun, given: Arguments): Promise<Dump | undefined> {
+async function dumpOf(run: TlcRun, given: CommandArguments): Promise<Dump | undefined> {
   const [name, format] = run.given.get("-dump")?.toReversed() ?? [];
   if (name === undefined) return undefined;
   const dot = format?.toLowerCase().split(",") ?? null;
@@ -208,7 +212,7 @@ async function dumpOf(run: TlcRun, given: Arguments): Promise<Dump | undefined> 
 }
 
 /** Returns the function that writes the first counterexample. */
-async function traceWriter(run: TlcRun, given: Arguments): Promise<(checked: FinishedRun) => void> {
+async function traceWriter(run: TlcRun, given: CommandArguments): Promise<(checked: FinishedRun) => void> {
   const targets: Target[] = [];
   for (const [format, file] of run.traces) {
     if (!/^(json|tla)$/i.test(format))
@@ -228,7 +232,7 @@ async function traceWriter(run: TlcRun, given: Arguments): Promise<(checked: Fin
 }
 
 /** Checks the path that a flag writes to, and creates its directory, as TLC does. */
-async function prepared(flag: string, file: string, given: Arguments): Promise<Target> {
+async function prepared(flag: string, file: string, given: CommandArguments): Promise<Target> {
   if (statOf(file)?.isDirectory() === true)
     throw wrongFlag(`cannot write ${file}: this path is a directory; choose another path`);
   const inputs = await inputsAtRisk(given, [file]);

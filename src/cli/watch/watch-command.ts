@@ -12,7 +12,7 @@ import { EXIT, writeInternalError } from "../../base/errors.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../base/os/interrupt.ts";
 import { displayPath } from "../../base/os/paths.ts";
 import { grouped, plural } from "../../base/text/layout.ts";
-import type { Arguments } from "../../check/command-line/arguments.ts";
+import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { commandFeatures, commandOptions } from "../../check/command-line/raw-options.ts";
 import { paint, printOn, warn, width } from "../../check/command-line/terminal.ts";
 import { withDebugCommand } from "../../check/debug/saved-failures.ts";
@@ -34,7 +34,7 @@ import type { Progress } from "../../search/result.ts";
 import { fileWatcher } from "./watch-files.ts";
 import { differenceLine } from "./watch-text.ts";
 
-export async function watchCommand(given: Arguments): Promise<number> {
+export async function watchCommand(given: CommandArguments): Promise<number> {
   const features = commandFeatures(given);
   refuseInMode("watch", features);
   refuseConflicts(features);
@@ -46,7 +46,7 @@ export async function watchCommand(given: Arguments): Promise<number> {
 async function watchUntilInterrupted(
   path: string,
   options: CheckedOptions,
-  flags: Arguments["flags"],
+  flags: CommandArguments["flags"],
 ): Promise<void> {
   const request = typeRequest(path, options);
   const watcher = fileWatcher(onSave);

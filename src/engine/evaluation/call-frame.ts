@@ -10,7 +10,7 @@ import { runningFunction } from "../../spec/notes.ts";
 import { Disabled } from "../../spec/state/state-variable.ts";
 import { takeOrderRead, traversals } from "../../spec/values/order-reads.ts";
 import { show } from "../../spec/values/show.ts";
-import { type Evaluation, refusalOf, unambiguous } from "../identity/comparisons.ts";
+import { type ComparingEvaluation, refusalOf, unambiguous } from "../identity/comparisons.ts";
 import type { Copies } from "../identity/copies.ts";
 import { haveSameContent } from "../identity/same.ts";
 import type { ObservedSource, PartSource } from "./observe.ts";
@@ -19,15 +19,15 @@ export type FunctionKind =
   "action" | "initial" | "history" | "change" | "ignore" | PropertyKind | "premise" | "constraint" | "final";
 
 /** Observes the start and end of each spec function, so that the search can name a function that does not return. */
-export interface CallWatcher {
+export interface SpecCallWatcher {
   readonly begins: (kind: FunctionKind, name: string) => void;
   readonly ends: () => void;
 }
 
-const watcher = specScope.variable<CallWatcher | null>(null);
+const watcher = specScope.variable<SpecCallWatcher | null>(null);
 
 /** Sets the watcher for all further calls in this thread; null for none. */
-export function watchCalls(next: CallWatcher | null): void {
+export function watchCalls(next: SpecCallWatcher | null): void {
   watcher.value = next;
 }
 
@@ -106,7 +106,7 @@ export function evaluate<T>(
   kind: FunctionKind,
   name: string,
   states: readonly PartSource[],
-  { attempt, agree, drop }: Pick<Evaluation<T>, "attempt" | "agree" | "drop">,
+  { attempt, agree, drop }: Pick<ComparingEvaluation<T>, "attempt" | "agree" | "drop">,
 ): T {
   let readsOrder = false;
   const made = unambiguous({

@@ -39,7 +39,7 @@ export interface AttemptedOutcome {
 }
 
 /** One evaluation of an action instance in a state. */
-export interface Attempt {
+export interface EnablednessEvaluation {
   readonly threw: boolean;
   /** Whether `within` has returned false. */
   readonly isBounded: boolean;
@@ -50,7 +50,7 @@ export interface Attempt {
 export interface Attempts<State> {
   readonly instances: readonly Instance[];
   /** Returns one attempt for each message that the instance can receive, or just one if it receives none. */
-  attemptsOf(instance: Instance, state: State): readonly Attempt[];
+  attemptsOf(instance: Instance, state: State): readonly EnablednessEvaluation[];
   amountLeft(budget: StateVariable, state: State): number;
   isFinal(state: State): boolean;
 }
@@ -138,20 +138,28 @@ export class DeadlockRule<State> {
     return isExcused ? "bound" : "deadlock";
   }
 
-  #some(among: Candidates, state: State, test: (action: ActionDefinition, one: Attempt) => boolean): boolean {
+  #some(
+    among: Candidates,
+    state: State,
+    test: (action: ActionDefinition, one: EnablednessEvaluation) => boolean,
+  ): boolean {
     return among.some((instance) =>
       this.#attempts.attemptsOf(instance, state).some((attempt) => test(instance.action, attempt)),
     );
   }
 
-  #moves(action: ActionDefinition, { threw, outcomes }: Attempt, state: State): boolean {
+  #moves(action: ActionDefinition, { threw, outcomes }: EnablednessEvaluation, state: State): boolean {
     const isProgress = (outcome: AttemptedOutcome): boolean =>
       this.#model.frontEnd !== null ||
       (outcome.changes.length > 0 && (outcome.fault === null || this.#isRecovery(action, outcome, state)));
     return threw || outcomes.some((outcome) => outcome.lacks.length === 0 && isProgress(outcome));
   }
 
-  #excuses(action: ActionDefinition, { isBounded, reads, outcomes }: Attempt, state: State): boolean {
+  #excuses(
+    action: ActionDefinition,
+    { isBounded, reads, outcomes }: EnablednessEvaluation,
+    state: State,
+  ): boolean {
     if (isBounded && action.name === this.#model.building.clocks?.tick) return this.#isTimeRead(state);
     if (isBounded && this.#mayBeOfProtocol(action)) return true;
     return outcomes.some((outcome) => {

@@ -8,14 +8,14 @@ import { RuleError } from "../../spec/errors.ts";
 import type { FaultKind } from "../../spec/faults/kinds.ts";
 import { isOwnPlace, saysUndefined } from "../../spec/source-facts.ts";
 import type { Operation } from "../../spec/state/made.ts";
-import { type Call, State } from "../../spec/state/state.ts";
+import { State, type StateMethodCall } from "../../spec/state/state.ts";
 import { toleratesMistakes } from "../../spec/values/mistakes.ts";
 import { mapped } from "../mapped.ts";
 import { type FunctionKind, nameOf } from "./call-frame.ts";
 import { keepsChanges } from "./kept-changes.ts";
 import type { ObservedSource } from "./observe.ts";
 
-export type Calls = Map<Operation, Call>;
+export type CallsByOperation = Map<Operation, StateMethodCall>;
 
 /** One successor that an action or initializer returned, as operations on parts. */
 export interface ActionOutcome {
@@ -26,20 +26,20 @@ export interface ActionOutcome {
 }
 
 /** The outcomes of an evaluation, and the state that it started from. That state is still open for reading. */
-export interface Made {
+export interface OpenEvaluation {
   readonly source: ObservedSource;
   readonly outcomes: readonly ActionOutcome[];
 }
 
-export type Store<Stored> = (outcome: ActionOutcome, source: ObservedSource) => Stored;
+export type StoreOutcome<Stored> = (outcome: ActionOutcome, source: ObservedSource) => Stored;
 
 /** Stores the outcomes. Throws if the function discarded a state, or set a variable to `undefined` by accident. */
 export function checked<Stored>(
   kind: FunctionKind,
   name: string,
-  made: Made,
-  store: Store<Stored>,
-  again: (calls: Calls) => Made,
+  made: OpenEvaluation,
+  store: StoreOutcome<Stored>,
+  again: (calls: CallsByOperation) => OpenEvaluation,
 ): Stored[] {
   const place = placeThrownAway(made, again);
   if (place !== null)
@@ -59,19 +59,22 @@ export function checked<Stored>(
 }
 
 /** Returns the source location of a call whose resulting state was discarded, or null. */
-function placeThrownAway(made: Made, again: (calls: Calls) => Made): SourceLocation | null {
+function placeThrownAway(
+  made: OpenEvaluation,
+  again: (calls: CallsByOperation) => OpenEvaluation,
+): SourceLocation | null {
   const { discarded } = made.source;
   if (discarded === null) return null;
   const ignored = discarded.find((call) => call.stack !== null && !State.isUsed(call.made));
   if (ignored !== undefined) return placeOf(ignored);
   if (toleratesMistakes.value || lostOperations(made).length === 0) return null;
-  const calls: Calls = new Map();
+  const calls: CallsByOperation = new Map();
   const places = lostOperations(again(calls)).map((operation) => placeOf(calls.get(operation)));
   return places.find(isOwnPlace) ?? null;
 }
 
 /** Returns the last operation of each unused state whose changes are in no outcome. */
-function lostOperations({ source, outcomes }: Made): Operation[] {
+function lostOperations({ source, outcomes }: OpenEvaluation): Operation[] {
   return (source.discarded ?? [])
     .filter(({ made }) => !State.isUsed(made))
     .map(({ made }) => State.operationsOf(made))
@@ -79,7 +82,7 @@ function lostOperations({ source, outcomes }: Made): Operation[] {
     .map((dropped) => dropped.at(-1)!);
 }
 
-function placeOf(call: Call | undefined): SourceLocation | null {
+function placeOf(call: StateMethodCall | undefined): SourceLocation | null {
   return call?.stack ? callSite(call.stack) : null;
 }
 
@@ -88,13 +91,13 @@ function placeOf(call: Call | undefined): SourceLocation | null {
  * is no accident if the spec's text says `undefined` at the call, or if the variable starts as `undefined`.
  */
 function placeUndefined(
-  { outcomes }: Made,
-  again: (calls: Calls) => Made,
+  { outcomes }: OpenEvaluation,
+  again: (calls: CallsByOperation) => OpenEvaluation,
 ): { readonly variable: string; readonly place: SourceLocation | null } | null {
   const isSuspect = ({ code, operand, kind }: Operation): boolean =>
     code === "assign" && operand === undefined && !kind.holdsUndefined;
   if (!outcomes.some(({ operations }) => operations.some(isSuspect))) return null;
-  const calls: Calls = new Map();
+  const calls: CallsByOperation = new Map();
   for (const { operations } of again(calls).outcomes)
     for (const operation of operations.filter(isSuspect)) {
       const place = placeOf(calls.get(operation));
@@ -105,9 +108,9 @@ function placeUndefined(
 
 /** Stores outcomes. If a value is refused, the error names the call that put it into the state. */
 function storeAll<Stored>(
-  { outcomes, source }: Made,
-  store: Store<Stored>,
-  again: (calls: Calls) => Made,
+  { outcomes, source }: OpenEvaluation,
+  store: StoreOutcome<Stored>,
+  again: (calls: CallsByOperation) => OpenEvaluation,
 ): Stored[] {
   try {
     return mapped(outcomes, (outcome) => store(outcome, source));
@@ -117,8 +120,11 @@ function storeAll<Stored>(
   }
 }
 
-function placeRefused<Stored>(store: Store<Stored>, again: (calls: Calls) => Made): SourceLocation | null {
-  const calls: Calls = new Map();
+function placeRefused<Stored>(
+  store: StoreOutcome<Stored>,
+  again: (calls: CallsByOperation) => OpenEvaluation,
+): SourceLocation | null {
+  const calls: CallsByOperation = new Map();
   const { outcomes, source } = again(calls);
   for (const outcome of outcomes)
     for (const operation of outcome.operations)

@@ -30,7 +30,7 @@ import { observeHiddenReads } from "../../spec/shortcuts/hidden-fields.ts";
 import type { Operation } from "../../spec/state/made.ts";
 import { areSameOperations } from "../../spec/state/operations.ts";
 import { outcomeOf } from "../../spec/state/outcomes.ts";
-import { type Outcome, type Source, State, type StateView } from "../../spec/state/state.ts";
+import { type Outcome, State, type StateView, type ValueSource } from "../../spec/state/state.ts";
 import type { OperationCode, StateVariable } from "../../spec/state/state-variable.ts";
 import type { Addressed, Bound } from "../../spec/state/variables.ts";
 import { withNames } from "../../spec/values/ids.ts";
@@ -42,20 +42,26 @@ import { type Copies, copyOf } from "../identity/copies.ts";
 import { haveSameOutcomes } from "../identity/outcomes.ts";
 import { call, evaluate, evaluateValue, readsOrder, Thrown } from "./call-frame.ts";
 import { detachedArgument } from "./detached.ts";
-import { type ActionOutcome, type Calls, checked, type Made, type Store } from "./error-places.ts";
+import {
+  type ActionOutcome,
+  type CallsByOperation,
+  checked,
+  type OpenEvaluation,
+  type StoreOutcome,
+} from "./error-places.ts";
 import type { Instance } from "./instances.ts";
 import { ObservedSource, type PartAt, type PartSource, type Recorder } from "./observe.ts";
 import { asAnswer, forced, isSeveral } from "./returned.ts";
 
 /** A predicate of the spec: a property, a property's `premise` function, a constraint, or a test for final states. */
-export type Question =
+export type SpecPredicate =
   | { readonly kind: PropertyKind | "premise"; readonly of: PropertyDefinition }
   | { readonly kind: "constraint" | "final"; readonly of: PredicateDefinition };
 
-const dropMade = ({ source }: Made): void => source.drop();
+const dropMade = ({ source }: OpenEvaluation): void => source.drop();
 
 /** Returns the state to pass to a function in plain-evaluations.ts. */
-export function stateOver(source: Source): State {
+export function stateOver(source: ValueSource): State {
   return new State(source);
 }
 
@@ -121,16 +127,16 @@ export function evaluateAction<Stored>(
   message: unknown,
   parts: PartSource,
   recorder: Recorder | null,
-  store: Store<Stored>,
+  store: StoreOutcome<Stored>,
 ): ActionResult<Stored>;
 export function evaluateAction(
   instance: Instance,
   message: unknown,
   parts: PartSource,
   recorder: Recorder | null = null,
-  store: Store<unknown> = (outcome) => outcome,
+  store: StoreOutcome<unknown> = (outcome) => outcome,
 ): ActionResult<unknown> {
-  const attemptWith = (calls: Calls | null) =>
+  const attemptWith = (calls: CallsByOperation | null) =>
     perform(instance, message, parts, calls === null ? recorder : null, calls);
   const made = attemptWith(null);
   const { source, error, isRangeBounded, readsOrder } = made;
@@ -180,14 +186,14 @@ function needsMessage(instance: Instance, message: unknown, parts: PartSource): 
   );
 }
 
-type Performed = Made & Omit<ActionResult, "outcomes" | "boundsHit" | "passedBound">;
+type Performed = OpenEvaluation & Omit<ActionResult, "outcomes" | "boundsHit" | "passedBound">;
 
 function perform(
   instance: Instance,
   message: unknown,
   parts: PartSource,
   recorder: Recorder | null,
-  calls: Calls | null,
+  calls: CallsByOperation | null,
 ): Performed {
   const made = evaluate("action", instance.action.name, [parts], {
     attempt(copies) {
@@ -210,7 +216,7 @@ function performOnce(
   message: unknown,
   parts: PartSource,
   recorder: Recorder | null,
-  calls: Calls | null,
+  calls: CallsByOperation | null,
 ): Performed {
   const { action } = instance;
   const source = new ObservedSource(parts, recorder, false, 0, calls);
@@ -305,7 +311,7 @@ export function evaluateInitializer<Stored>(
   partAt: PartAt,
   store: (operations: readonly Operation[]) => Stored,
 ): Stored[] {
-  const attempt = (calls: Calls | null, copies: Copies | null): Made => {
+  const attempt = (calls: CallsByOperation | null, copies: Copies | null): OpenEvaluation => {
     calls?.clear();
     const source = new ObservedSource(copies?.parts(partAt, false) ?? partAt, null, false, 0, calls);
     const made = call("initial", name, [], () =>
@@ -318,7 +324,7 @@ export function evaluateInitializer<Stored>(
       outcomes: operations.map((each) => ({ operations: each, fault: null, argument: null })),
     };
   };
-  const attemptWith = (calls: Calls | null): Made =>
+  const attemptWith = (calls: CallsByOperation | null): OpenEvaluation =>
     evaluate("initial", name, [partAt], {
       attempt: (copies) => attempt(calls, copies),
       agree: haveSameOutcomes,
@@ -344,7 +350,7 @@ export function refusedInitially({ kind, slot, code }: Operation): RuleError {
 
 /** Evaluates a predicate on a state, or a step property on a step. Returns its result or the error that it threw. */
 export function ask(
-  question: Question,
+  question: SpecPredicate,
   bound: Record<string, unknown>,
   before: PartSource,
   after: PartSource = before,
@@ -368,7 +374,7 @@ export function ask(
 }
 
 function answerOf(
-  question: Question,
+  question: SpecPredicate,
   state: State,
   after: ObservedSource,
   bound: Record<string, unknown>,

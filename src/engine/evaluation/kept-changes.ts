@@ -1,7 +1,7 @@
 /** Decides whether an action loses anything by dropping a state. It loses nothing if it builds the same changes again. */
 import { isRecord } from "immutable";
 import type { Operation } from "../../spec/state/made.ts";
-import type { Source } from "../../spec/state/state.ts";
+import type { ValueSource } from "../../spec/state/state.ts";
 import { fieldsOfRecord } from "../../spec/values/record-types.ts";
 import { haveSameContent } from "../identity/same.ts";
 import { proxyOf } from "./record-proxy.ts";
@@ -10,14 +10,14 @@ import { proxyOf } from "./record-proxy.ts";
 export function keepsChanges(
   outcome: readonly Operation[],
   dropped: readonly Operation[],
-  source: Source,
+  source: ValueSource,
 ): boolean {
   return dropped.every(
     (change) => outcome.includes(change) || outcome.some((made) => includesChange(made, change, source)),
   );
 }
 
-function includesChange(made: Operation, { slot, code, operand }: Operation, source: Source): boolean {
+function includesChange(made: Operation, { slot, code, operand }: Operation, source: ValueSource): boolean {
   if (made.slot !== slot || made.code !== code) return false;
   const kept = made.operand;
   if (code !== "assign" || !isRecord(operand) || !isRecord(kept)) return haveSameContent(kept, operand);

@@ -8,7 +8,7 @@
 import { Record as ImmutableRecord, isRecord } from "immutable";
 import { RuleError } from "../../spec/errors.ts";
 import type { Operation } from "../../spec/state/made.ts";
-import type { Call, Source } from "../../spec/state/state.ts";
+import type { StateMethodCall, ValueSource } from "../../spec/state/state.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Bound } from "../../spec/state/variables.ts";
 import { type RecordType, recordTypeOf } from "../../spec/values/record-types.ts";
@@ -88,15 +88,15 @@ export function partsOf(value: (slot: number) => unknown): ObservedParts {
 }
 
 /** The parts of one state for one evaluation of a spec function. */
-export class ObservedSource implements Source, FieldReader {
+export class ObservedSource implements ValueSource, FieldReader {
   readonly isProperty: boolean;
   readonly boundsHit: Bound[] = [];
   passedBound = false;
-  built: Source["built"] = null;
-  discarded: readonly Call[] | null = null;
+  built: ValueSource["built"] = null;
+  discarded: readonly StateMethodCall[] | null = null;
   onRead: ((slot: number) => void) | null = null;
-  readonly calls: Map<Operation, Call> | null;
-  received: Source["received"] = null;
+  readonly calls: Map<Operation, StateMethodCall> | null;
+  received: ValueSource["received"] = null;
   looksForReceived = false;
   readonly #parts: ObservedParts;
   readonly #recorder: Recorder | null;
@@ -113,7 +113,7 @@ export class ObservedSource implements Source, FieldReader {
     recorder: Recorder | null,
     isProperty: boolean,
     side: 0 | 1 = 0,
-    calls: Map<Operation, Call> | null = null,
+    calls: Map<Operation, StateMethodCall> | null = null,
   ) {
     this.#parts = typeof parts === "function" ? (isProperty ? partsOf(parts) : { value: parts }) : parts;
     this.#recorder = recorder;

@@ -8,11 +8,11 @@
 
 import type { Model } from "../../spec/model/model.ts";
 import { INITIAL_PREDICATE } from "../../spec/model/wording.ts";
-import { type Outcome, type Source, State } from "../../spec/state/state.ts";
+import { type Outcome, State, type ValueSource } from "../../spec/state/state.ts";
 import type { PartStore } from "../parts/part-store.ts";
 import type { Renaming } from "../symmetry/renamings.ts";
 import { call, type FunctionKind, readsOrder, Thrown } from "./call-frame.ts";
-import { type Question, stateOver } from "./evaluate-spec.ts";
+import { type SpecPredicate, stateOver } from "./evaluate-spec.ts";
 import type { Instance } from "./instances.ts";
 import type { Read } from "./observe.ts";
 import { PlainParts } from "./plain-parts.ts";
@@ -26,7 +26,7 @@ export interface PlainEvaluation<Result> {
 }
 
 /** Gives a compiled function access to one state. Lists each slot read once, as the number `first + step * slot`. */
-class PlainSource implements Source {
+class PlainSource implements ValueSource {
   readonly isPlain = true;
   isProperty = false;
   built = null;
@@ -133,7 +133,7 @@ export class PlainEvaluations {
   }
 
   answer(
-    { kind, of }: Exclude<Question, { kind: "premise" }>,
+    { kind, of }: Exclude<SpecPredicate, { kind: "premise" }>,
     bound: Record<string, unknown>,
     before: Int32Array,
     after: Int32Array,

@@ -36,7 +36,7 @@ interface Choice {
   readonly stack: Error;
 }
 
-export class Attempt {
+export class IdentityAttempt {
   /** The copies of the state's values that this attempt runs on. Null in the first attempt, which uses no copies. */
   readonly copies: Copies | null;
   /** Set if the first attempt may depend on object identity. Its stack trace shows where. */
@@ -76,10 +76,10 @@ const REMEDY = "use same(a, b) to compare contents, or compare ids or positions"
 const AMBIGUOUS = `compares two equal values by object identity (such as ===), and the answer affects the result; states do not preserve object identity, so ${REMEDY}`;
 const TOO_MANY = `compares equal values by object identity (such as ===) so often that dscheck cannot test whether these comparisons affect the result; ${REMEDY}`;
 
-const current = new Scoped<Attempt | null>(null);
+const current = new Scoped<IdentityAttempt | null>(null);
 
 /** Returns the attempt that is running in this thread; null outside of evaluations. */
-export function currentAttempt(): Attempt | null {
+export function currentAttempt(): IdentityAttempt | null {
   return current.value;
 }
 
@@ -130,7 +130,7 @@ function isUpdatedProxy(value: object, original: object): boolean {
   return false;
 }
 
-export interface Evaluation<T> {
+export interface ComparingEvaluation<T> {
   /** Calls the function once, on the given copies if there are any. */
   readonly attempt: (copies: Copies | null) => T;
   readonly agree: (one: T, other: T) => boolean;
@@ -151,16 +151,16 @@ export function withSingleAttempts<T>(repeat: () => T): T {
 }
 
 /** Returns the result of an evaluation. Throws if it depends on the answer to an ambiguous comparison. */
-export function unambiguous<T>({ attempt, agree, drop, canCopy, refusal }: Evaluation<T>): T {
-  const perform = (one: Attempt): T => current.during(one, () => attempt(one.copies));
-  if (isSingle.value) return perform(new Attempt(new Copies(), []));
-  const first = new Attempt(null, []);
+export function unambiguous<T>({ attempt, agree, drop, canCopy, refusal }: ComparingEvaluation<T>): T {
+  const perform = (one: IdentityAttempt): T => current.during(one, () => attempt(one.copies));
+  if (isSingle.value) return perform(new IdentityAttempt(new Copies(), []));
+  const first = new IdentityAttempt(null, []);
   const shared = perform(first);
   if (first.cause === null) return shared;
   drop(shared);
   if (!canCopy) throw refusal("depends on the object identity of equal values; use same(a, b)", first.cause);
   requirePatches().watchUpdates();
-  let last = new Attempt(new Copies(), []);
+  let last = new IdentityAttempt(new Copies(), []);
   const result = perform(last);
   if (first.hasComparedCopies && !last.hasCompared) throw refusal(AMBIGUOUS, first.cause);
   for (let count = 1; ; count++) {
@@ -168,14 +168,14 @@ export function unambiguous<T>({ attempt, agree, drop, canCopy, refusal }: Evalu
     if (at === -1) return result;
     const { stack } = last.choices[at];
     if (count === ATTEMPTS_MAX) throw refusal(TOO_MANY, stack);
-    last = new Attempt(new Copies(), [...last.choices.slice(0, at), { answer: false, stack }]);
+    last = new IdentityAttempt(new Copies(), [...last.choices.slice(0, at), { answer: false, stack }]);
     const other = perform(last);
     if (!last.hasUsedAll || !agree(result, other)) throw refusal(AMBIGUOUS, stack);
     drop(other);
   }
 }
 
-/** Builds the error for `Evaluation.refusal`. `name` describes the spec function, as in "action Fill:". */
+/** Builds the error for `ComparingEvaluation.refusal`. `name` describes the spec function, as in "action Fill:". */
 export function refusalOf(name: string, culprit: string, message: string, stack: Error): RuleError {
   return new RuleError(`${name} ${message}`, culprit, callSite(stack));
 }

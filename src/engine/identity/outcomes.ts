@@ -1,11 +1,11 @@
 /** Compares the outcomes of two attempts at one evaluation of an action (see comparisons.ts). */
 import type { Operation } from "../../spec/state/made.ts";
-import type { Made } from "../evaluation/error-places.ts";
+import type { OpenEvaluation } from "../evaluation/error-places.ts";
 import type { ObservedSource } from "../evaluation/observe.ts";
 import { haveSameContent } from "./same.ts";
 
 /** Whether two attempts give the same successors. May read more of the state; those reads are recorded too. */
-export function haveSameOutcomes(one: Made, other: Made): boolean {
+export function haveSameOutcomes(one: OpenEvaluation, other: OpenEvaluation): boolean {
   const [bounds, otherBounds] = [one, other].map(({ source }) => new Set(source.boundsHit));
   if (bounds.size !== otherBounds.size || ![...bounds].every((bound) => otherBounds.has(bound))) return false;
   if (one.outcomes.length !== other.outcomes.length) return false;

@@ -13,7 +13,7 @@ import { inWords } from "../evaluation/call-frame.ts";
 import { BEYOND } from "../evaluation/decision-tree.ts";
 import { REMOVE } from "../parts/operations.ts";
 import type { PartStore } from "../parts/part-store.ts";
-import type { AskedCheck, Checks, Path } from "../properties/checks.ts";
+import type { AnswerWithReads, AskedCheck, Checks } from "../properties/checks.ts";
 
 /** With more subsets for one evaluation, the test would cost more than the reduction saves. */
 const SUBSETS_MAX = 1024;
@@ -24,7 +24,7 @@ export class FewerMessages {
   readonly #links: ReadonlySet<number>;
   readonly #off: (because: string) => void;
   /** The results within the outermost call of `test`, by state. A full decision tree would not memoize them. */
-  #tested: Map<string, Path> | null = null;
+  #tested: Map<string, AnswerWithReads> | null = null;
 
   /** `links`: the slots from which messages may be missing. `off` is called if the test fails. */
   constructor(parts: PartStore, checks: Checks, links: ReadonlySet<number>, off: (because: string) => void) {
@@ -35,7 +35,7 @@ export class FewerMessages {
   }
 
   /** Tests a new evaluation. Returns it with the reads of the test. */
-  test(asked: AskedCheck, path: Path): Path {
+  test(asked: AskedCheck, path: AnswerWithReads): AnswerWithReads {
     const { kind, name } = asked.check;
     if (path.answer !== (kind === "invariant")) return path;
     const slots = this.#checks.ownReads(path).map(({ slot }) => slot);
@@ -57,7 +57,12 @@ export class FewerMessages {
     }
   }
 
-  #testLinks(asked: AskedCheck, path: Path, links: readonly number[], tested: Map<string, Path>): Path {
+  #testLinks(
+    asked: AskedCheck,
+    path: AnswerWithReads,
+    links: readonly number[],
+    tested: Map<string, AnswerWithReads>,
+  ): AnswerWithReads {
     const { check, instance, after } = asked;
     const reads = new Set(path.reads);
     for (const ids of this.#withOneLess(links, after)) {

@@ -28,7 +28,7 @@ import { isRead } from "../ignore/ignore-off.ts";
 import { RESTART_PLACE } from "../ignore/ignore-watch.ts";
 import { ObjectionError } from "../objections/objection-error.ts";
 import { NOTE_TAGS } from "../parts/note-tags.ts";
-import type { AskedCheck, Checks, Path } from "../properties/checks.ts";
+import type { AnswerWithReads, AskedCheck, Checks } from "../properties/checks.ts";
 import { coverageOf } from "../store/memory.ts";
 import {
   type ActionEvaluation,
@@ -163,7 +163,7 @@ export class IdleSteps {
     }
   }
 
-  #widen(asked: AskedCheck, path: Path): Path {
+  #widen(asked: AskedCheck, path: AnswerWithReads): AnswerWithReads {
     const { kind, name } = asked.check;
     // A final test matters only for deadlocks.
     if (kind === "final") return path;

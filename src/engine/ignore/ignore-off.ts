@@ -13,7 +13,7 @@ import type { PropertySelection } from "../../spec/selection.ts";
 import type { IgnoreOff } from "../../spec/state/ignoring.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { inWords } from "../evaluation/call-frame.ts";
-import type { Question } from "../evaluation/evaluate-spec.ts";
+import type { SpecPredicate } from "../evaluation/evaluate-spec.ts";
 import type { Read } from "../evaluation/observe.ts";
 import { ObjectionError } from "../objections/objection-error.ts";
 
@@ -70,7 +70,7 @@ export function offForQueues(model: Model): IgnoreOff[] {
  */
 export function offForQuestion(
   model: Model,
-  question: Question,
+  question: SpecPredicate,
   reads: readonly Read[],
   listed: readonly StateVariable[],
 ): IgnoreOff[] {

@@ -56,7 +56,7 @@ interface Cache {
   stamp: number;
 }
 
-export interface Link extends IgnoringLink {
+export interface FilteredLink extends IgnoringLink {
   /** The position in `IgnoredMessages.links`. */
   readonly ordinal: number;
   readonly isLearned: boolean;
@@ -65,19 +65,19 @@ export interface Link extends IgnoringLink {
 
 /** Answers for the links whose test is learned, and observes the search. Messages and values are given by their ids. */
 export interface LearnedTest {
-  isIgnored(link: Link, message: number, value: number): boolean;
-  noteDrop(link: Link, message: number, value: number): void;
+  isIgnored(link: FilteredLink, message: number, value: number): boolean;
+  noteDrop(link: FilteredLink, message: number, value: number): void;
   /** Called for each step of the search that writes the variable of a receiver. */
   noteChange(slot: number, before: number, after: number): void;
 }
 
 /** One evaluation of an `m.ignore` predicate, for one message and one receiver. */
-export interface Asked {
+export interface IgnoreEvaluation {
   /**
    * The message's link. The audit must compute the message's symmetry signatures for the slot of this link and no
    * other, because they are cached and the search reuses them.
    */
-  readonly link: Link;
+  readonly link: FilteredLink;
   readonly message: number;
   /** The id of the receiver's value. */
   readonly receiver: number;
@@ -87,11 +87,11 @@ export interface Asked {
 }
 
 export class IgnoredMessages {
-  readonly links: readonly Link[];
+  readonly links: readonly FilteredLink[];
   /** By slot: the links in which a change of that slot can cause messages to be ignored. */
-  readonly linksAt: readonly (readonly Link[])[];
+  readonly linksAt: readonly (readonly FilteredLink[])[];
   /** The audit's hook, called for each new evaluation of a predicate; see ActionEvaluations.onEvaluation. */
-  onAsked: ((asked: Asked) => readonly Read[]) | null = null;
+  onAsked: ((asked: IgnoreEvaluation) => readonly Read[]) | null = null;
   /** While this is null, the networks whose test is learned keep all their messages. */
   learned: LearnedTest | null = null;
   readonly #parts: PartStore;
@@ -107,8 +107,8 @@ export class IgnoredMessages {
     this.#parts = parts;
     this.#tree = tree;
     this.#memory = memory;
-    const links: Link[] = [];
-    const linksAt = Array.from({ length: model.slotCount }, (): Link[] => []);
+    const links: FilteredLink[] = [];
+    const linksAt = Array.from({ length: model.slotCount }, (): FilteredLink[] => []);
     for (const [at, tests] of allTests(model).entries()) {
       const operations = new Int32Array(1024);
       const cache = { root: firstRoot + at, readsAt: tablesAt + at, operations, stamp: 0 };
@@ -142,7 +142,7 @@ export class IgnoredMessages {
   }
 
   /** Returns the operation that removes a link's ignored messages. `receiver` is the id of the receiver's value. */
-  operationFor(link: Link, receiver: number): number {
+  operationFor(link: FilteredLink, receiver: number): number {
     const { cache } = link;
     const read = this.positionsAsked(link);
     if (cache.stamp !== read) {
@@ -153,7 +153,7 @@ export class IgnoredMessages {
     return known !== 0 ? known - 1 : this.#operationOf(link, receiver);
   }
 
-  #operationOf({ cache, by, network }: Link, receiver: number): number {
+  #operationOf({ cache, by, network }: FilteredLink, receiver: number): number {
     cache.operations = withRoomFor(cache.operations, receiver);
     // Intern a projection even if all fields are read, because a plain part id could equal some projection's id.
     const projection = this.#parts.internProjection(by.ordinal, receiver, positionsIn(cache.stamp));
@@ -166,7 +166,7 @@ export class IgnoredMessages {
    * Returns the id of a link's content without its ignored messages. Call `operationFor` after this, not before: the
    * predicates evaluated here may read new fields, and the operation id depends on the fields read.
    */
-  without(link: Link, part: number, receiver: number): number {
+  without(link: FilteredLink, part: number, receiver: number): number {
     if (part === EMPTY_LINK) return part;
     return this.#parts.filtered(link.network.ordinal, part, (message) => {
       const isIgnored = this.isIgnored(link, message, receiver);
@@ -181,12 +181,12 @@ export class IgnoredMessages {
   }
 
   /** Returns the mask of the receiver's fields that `m.ignore` predicates have read; negative for the whole value. */
-  positionsAsked({ isLearned, cache }: Link): number {
+  positionsAsked({ isLearned, cache }: FilteredLink): number {
     return isLearned ? -1 : this.#memory.tables[cache.readsAt];
   }
 
   /** Whether the receiver ignores a message on a link. `receiver` is the id of the receiver's value. */
-  isIgnored(link: Link, message: number, receiver: number): boolean {
+  isIgnored(link: FilteredLink, message: number, receiver: number): boolean {
     if (link.isLearned) return this.learned?.isIgnored(link, message, receiver) === true;
     const tree = this.#tree;
     let node = tree.next(link.cache.root, message);
@@ -200,12 +200,12 @@ export class IgnoredMessages {
   }
 
   /** Returns the id that the read `what` finds in the receiver. `what` is a field position + 2, or 1 for all fields. */
-  #found({ by }: Link, what: number, receiver: number): number {
+  #found({ by }: FilteredLink, what: number, receiver: number): number {
     const read = what & (BEYOND - 1);
     return read === 1 ? receiver : this.#parts.member(by.ordinal, receiver, read - 2);
   }
 
-  #ask(link: Link, message: number, receiver: number): boolean {
+  #ask(link: FilteredLink, message: number, receiver: number): boolean {
     const parts = this.#parts;
     const { by, cache, network } = link;
     const recorder = new Recorder();
@@ -226,13 +226,18 @@ export class IgnoredMessages {
   }
 
   /** Evaluates the `m.ignore` predicate for the audit, on collections that were filled in reverse order. */
-  askAgain({ by, network, rules }: Link, message: number, receiver: number): boolean {
+  askAgain({ by, network, rules }: FilteredLink, message: number, receiver: number): boolean {
     const given = this.#parts.messageReversed(network.ordinal, message);
     return ignores(rules, given, by.firstSlot, () => this.#parts.valueReversed(by.ordinal, receiver));
   }
 
   /** Evaluates the `m.ignore` predicate without memoization, and records its reads in `recorder`. */
-  askOther({ by, network, rules }: Link, message: number, receiver: number, recorder: Recorder): boolean {
+  askOther(
+    { by, network, rules }: FilteredLink,
+    message: number,
+    receiver: number,
+    recorder: Recorder,
+  ): boolean {
     const parts = this.#parts;
     const ids = new Int32Array(parts.kindAt.length);
     ids[by.firstSlot] = receiver;

@@ -22,7 +22,7 @@ import { NOTE_TAGS } from "../parts/note-tags.ts";
 import { ROW } from "../parts/part-table.ts";
 import { avalanche } from "../parts/words.ts";
 import { type Renaming, swapsOf } from "../symmetry/renamings.ts";
-import type { LearnedTest, Link } from "./ignored.ts";
+import type { FilteredLink, LearnedTest } from "./ignored.ts";
 import { NoEffect } from "./no-effect.ts";
 
 export const FIRST_ATTEMPT: MessagesToKeep = { rounds: 1, kept: [], keptTypes: [] };
@@ -41,7 +41,7 @@ type Rename = (one: Triple, swap: Renaming) => Triple;
 /** A set of triples, indexed by their first two members. */
 type Triples = Map<number, Set<number>>[];
 
-export class Learner implements LearnedTest {
+export class IgnoreLearner implements LearnedTest {
   readonly #engine: Engine;
   readonly #learned: MessagesToKeep;
   readonly #kept: ReadonlySet<number>;
@@ -57,14 +57,14 @@ export class Learner implements LearnedTest {
     this.#noEffect = new NoEffect(engine.transitions);
   }
 
-  isIgnored(link: Link, message: number, value: number): boolean {
+  isIgnored(link: FilteredLink, message: number, value: number): boolean {
     if (!this.#noEffect.holds(link, message, value)) return false;
     if (this.#kept.size > 0 && this.#kept.has(this.#hashOf(link, message, value))) return false;
     const { keptTypes } = this.#learned;
     return keptTypes.length === 0 || !keptTypes.includes(this.#typeOf(link, message));
   }
 
-  noteDrop(link: Link, message: number, value: number): void {
+  noteDrop(link: FilteredLink, message: number, value: number): void {
     this.#save(NOTE.drop, link.ordinal, message, value);
   }
 
@@ -143,7 +143,7 @@ export class Learner implements LearnedTest {
   }
 
   /** Returns a 53-bit hash of the contents of a message and a value. Unlike their ids, it is the same in every attempt. */
-  #hashOf({ slot, by }: Link, message: number, value: number): number {
+  #hashOf({ slot, by }: FilteredLink, message: number, value: number): number {
     const { parts, memory } = this.#engine;
     const [one, other] = [parts.rowOf(parts.messageKindAt(slot), message), parts.rowOf(by.ordinal, value)];
     const salt = (parts.kindAt[slot] << 16) ^ by.ordinal;
@@ -152,7 +152,7 @@ export class Learner implements LearnedTest {
     return (mixed(ROW.hashLow) >>> 0) * 2 ** 21 + (mixed(ROW.hashHigh) >>> 11);
   }
 
-  #typeOf({ network }: Link, message: number): string {
+  #typeOf({ network }: FilteredLink, message: number): string {
     const { type } = this.#engine.parts.message(network.ordinal, message) as { readonly type?: unknown };
     return `${typeof type === "string" ? type : "untyped messages"} on ${network.name}`;
   }

@@ -9,7 +9,7 @@ import { attempted } from "../evaluation/attempted.ts";
 import { withoutFaults } from "../evaluation/instances.ts";
 import { fieldBit, Projection } from "../parts/projection.ts";
 import { type ActionEvaluations, writesOf } from "../transitions/action-evaluations.ts";
-import type { Link } from "./ignored.ts";
+import type { FilteredLink } from "./ignored.ts";
 
 const ALL_FIELDS = -1;
 
@@ -25,7 +25,7 @@ export class NoEffect {
   }
 
   /** Whether some action consumes the message, and no action does anything else with it. */
-  holds(link: Link, message: number, value: number): boolean {
+  holds(link: FilteredLink, message: number, value: number): boolean {
     this.#known[link.ordinal] ??= [];
     this.#known[link.ordinal][message] ??= new Map();
     const known = this.#known[link.ordinal][message];
@@ -40,7 +40,7 @@ export class NoEffect {
     return answer;
   }
 
-  #evaluate(link: Link, message: number, value: number): boolean {
+  #evaluate(link: FilteredLink, message: number, value: number): boolean {
     const { parts, model } = this.#actions;
     const ids = new Int32Array(model.slotCount);
     ids[link.receiver] = value;

@@ -17,7 +17,7 @@ const SIGNED_BITS = 13;
 /** A cache slot holds the word's position in the state + 1, then the word itself, then the sums from this offset on. */
 const SLOT_SUMS = 2;
 
-export interface Block {
+export interface DecodedBlock {
   /** Returns the part ids of the block's states, one state after another. Only the ids in `slots` are valid. */
   readonly idsIn: (slots: readonly number[]) => Int32Array;
   /** Returns all part ids of state `n` of the block. The next call reuses the array. */
@@ -35,7 +35,7 @@ export function createBlock(
   table: StateTable,
   canonicalizer: Canonicalizer,
   arena: Int32Array,
-): Block {
+): DecodedBlock {
   const slotCount = batch.wordOf.length;
   const { nameCount, namelessUpTo } = canonicalizer;
   const slotWords = SLOT_SUMS + nameCount;

@@ -22,12 +22,12 @@ import {
 } from "../transitions/entry-layout.ts";
 import type { Transitions } from "../transitions/transitions.ts";
 import { BLOCK_SIZE, fixedWords, type OpenBatch } from "./batch.ts";
-import type { Block } from "./block.ts";
+import type { DecodedBlock } from "./block.ts";
 import { createRecentEntries } from "./recent-entries.ts";
 
 const CACHE_LINE_WORDS = 16;
 
-export interface Entries {
+export interface TransitionLookup {
   /**
    * Two words for each state and each action group that may be enabled in it. If the group's transition is cached, they
    * are the positions of that entry and of its first effect. If not, they are ~group.ordinal and the key's hash.
@@ -44,10 +44,10 @@ export interface Entries {
 
 export function createEntries(
   batch: OpenBatch,
-  block: Block,
+  block: DecodedBlock,
   { transitions, table }: { readonly transitions: Transitions; readonly table: StateTable },
   memory: SharedMemory,
-): Entries {
+): TransitionLookup {
   const { groups, instances, parts } = transitions;
   const slotCount = parts.kindAt.length;
   const stride = 2 * instances.length;

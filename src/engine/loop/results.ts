@@ -2,7 +2,7 @@
  * A worker's cache of operation results, in front of the shared memo. It needs no `Atomics` and fits the processor's
  * cache. It holds only results that the memo has, and is emptied whenever the memo is.
  */
-import type { IgnoredMessages, Link } from "../ignore/ignored.ts";
+import type { FilteredLink, IgnoredMessages } from "../ignore/ignored.ts";
 import type { Transitions } from "../transitions/transitions.ts";
 import { cacheWords } from "./cache-words.ts";
 
@@ -16,7 +16,7 @@ export interface Results {
   /** Returns the offset in `words` of the result of `Transitions.operate`. It is valid until the next call. */
   readonly of: (operation: number, slot: number, part: number) => number;
   /** Like `of`, for `Transitions.dropIgnored`. */
-  readonly ofIgnoring: (link: Link, part: number, receiver: number) => number;
+  readonly ofIgnoring: (link: FilteredLink, part: number, receiver: number) => number;
   /** Called after a barrier. Empties the cache if the memo was emptied. */
   readonly refresh: () => void;
 }

@@ -28,8 +28,8 @@ import {
 } from "../transitions/entry-layout.ts";
 import type { Transitions } from "../transitions/transitions.ts";
 import { fixedCopy, fixedWords, type OpenBatch } from "./batch.ts";
-import type { Block } from "./block.ts";
-import type { Entries } from "./entries.ts";
+import type { DecodedBlock } from "./block.ts";
+import type { TransitionLookup } from "./entries.ts";
 import { type KeptLinks, LINK_WORDS } from "./kept-links.ts";
 import type { Results } from "./results.ts";
 
@@ -80,8 +80,8 @@ export function createSuccessors(
     results,
     kept,
   }: {
-    readonly block: Block;
-    readonly entries: Entries;
+    readonly block: DecodedBlock;
+    readonly entries: TransitionLookup;
     readonly results: Results;
     readonly kept: KeptLinks;
   },

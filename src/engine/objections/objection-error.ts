@@ -1,6 +1,6 @@
 /** Carries an objection out of the engine. Like any error of a spec, it is reported when the current level ends. */
 import { RuleError } from "../../spec/errors.ts";
-import type { AboutSets, Objection, Reason } from "./objection.ts";
+import type { AboutSets, Objection, ObjectionReason } from "./objection.ts";
 
 export class ObjectionError extends RuleError {
   readonly objection: Objection;
@@ -21,6 +21,6 @@ export function withSpecError(objection: Objection, cause: Error): ObjectionErro
 }
 
 /** Returns the objection that an error carries, if it has one of these reasons; else null. */
-export function objectionIn(error: unknown, reasons: readonly Reason[]): Objection | null {
+export function objectionIn(error: unknown, reasons: readonly ObjectionReason[]): Objection | null {
   return error instanceof ObjectionError && reasons.includes(error.objection.reason) ? error.objection : null;
 }

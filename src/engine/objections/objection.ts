@@ -4,7 +4,7 @@
  */
 
 import type { SourceLocation } from "../../spec/call-site.ts";
-import type { Remark } from "../../spec/model/front-end.ts";
+import type { FrontEndRemark } from "../../spec/model/front-end.ts";
 import type { IgnoreOff, MessagesToKeep } from "../../spec/state/ignoring.ts";
 import type { Splits } from "../split/plan.ts";
 import type { PathsProgress, PathsTurn } from "./paths.ts";
@@ -12,7 +12,7 @@ import type { PathsProgress, PathsTurn } from "./paths.ts";
 /** `because` states the fact in words. */
 export type Objection = { readonly because: string } & (AboutReductions | AboutPaths | AboutSets);
 
-export type Reason = Objection["reason"];
+export type ObjectionReason = Objection["reason"];
 
 type AboutReductions =
   /** The loaded model has any number of rounds, so a search of levels would never end. */
@@ -30,7 +30,7 @@ type AboutReductions =
   /** The written test of an `m.ignore` is false. The check then fails with that error, unless it finds a violation. */
   | { readonly reason: "false-ignore"; readonly network: IgnoreOff; readonly statesSearched: number }
   /** A TLA+ spec is not symmetric. The remark is the warning to print. */
-  | { readonly reason: "asymmetric"; readonly remark: Remark }
+  | { readonly reason: "asymmetric"; readonly remark: FrontEndRemark }
   /** The spec breaks a rule of dscheck: it is impure, for example, or it is written in TypeScript and not symmetric. */
   | { readonly reason: "broken-rule" }
   /** The spec or dscheck has another error. A failure of the system, such as a full disk, is no objection. */
@@ -91,7 +91,7 @@ export interface AboutSets {
   readonly specError?: string;
 }
 
-const OF_WRONG_SPEC: readonly Reason[] = ["broken-rule", "error", "asymmetric", "false-ignore"];
+const OF_WRONG_SPEC: readonly ObjectionReason[] = ["broken-rule", "error", "asymmetric", "false-ignore"];
 
 /** Returns the error of the spec that an objection reports. Without one, it says only that a method does not suit the spec. */
 export function specErrorIn(objection: Objection): string | undefined {

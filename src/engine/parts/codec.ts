@@ -3,7 +3,7 @@
  *
  * Unordered collections are sorted by the encodings of their members and record types are named, so the bytes do not
  * depend on how a value was built. Immutable's equality is not used: it equates records of different types with equal
- * fields. Model values go through a Naming, which renames them for symmetry or hides them for signatures.
+ * fields. Model values go through an IdNumbering, which renames them for symmetry or hides them for signatures.
  */
 import {
   isCollection,
@@ -23,10 +23,10 @@ import { type Id, type IdSet, indexOfId, isId, ModelValue } from "../../spec/val
 import { recordTypeOf } from "../../spec/values/record-types.ts";
 import { TAG } from "../../spec/values/tags.ts";
 import { isPlainObject, isValueObject } from "../../spec/values/value.ts";
-import { Cursor, Reader, STRING_LENGTH_MAX, STRINGS_MAX } from "./reader.ts";
+import { ByteCursor, STRING_LENGTH_MAX, STRINGS_MAX, ValueDecoder } from "./reader.ts";
 
 /** Returns the number that encodes a model value: its index, its index after renaming, or its symmetry colour. */
-export type Naming = (setOrdinal: number, index: number) => number;
+export type IdNumbering = (setOrdinal: number, index: number) => number;
 
 const utf8 = new TextEncoder();
 
@@ -76,7 +76,7 @@ export class Codec {
   /** While renaming: the number of source bytes that have been copied or replaced. */
   #copied = 0;
   #isWriting = false;
-  #naming: Naming | null = null;
+  #naming: IdNumbering | null = null;
   readonly #double = new DataView(new ArrayBuffer(8));
 
   readonly #isOfCopy: boolean;
@@ -89,7 +89,7 @@ export class Codec {
   }
 
   /** Returns the canonical bytes of a value. Throws a ValueError with the path of any unsupported value in it. */
-  encode(value: unknown, naming: Naming | null = null): Uint8Array {
+  encode(value: unknown, naming: IdNumbering | null = null): Uint8Array {
     // This call can be nested: encoding a proxy reads its content, and that read may call `encode` for a key.
     if (this.#isWriting) return new Codec(this.#sets).encode(value, naming);
     this.#length = 0;
@@ -106,24 +106,24 @@ export class Codec {
 
   /** With `reversed`, inserts the members of unordered collections in the opposite order. */
   decode(bytes: Uint8Array, reversed = false): unknown {
-    return new Reader(bytes, this.#sets, reversed, this.#isOfCopy).read();
+    return new ValueDecoder(bytes, this.#sets, reversed, this.#isOfCopy).read();
   }
 
   /** Returns `encode(decode(bytes), naming)`, without building the value. The next call overwrites the result. */
-  renamed(bytes: Uint8Array, naming: Naming): Uint8Array {
+  renamed(bytes: Uint8Array, naming: IdNumbering): Uint8Array {
     if (this.#isWriting) return new Codec(this.#sets).renamed(bytes, naming);
     this.#length = 0;
     this.#nesting = 0;
     this.#copied = 0;
     this.#naming = naming;
-    const from = new Cursor(bytes);
+    const from = new ByteCursor(bytes);
     this.#rename(from);
     this.#copyUpTo(from.at, bytes);
     return this.#bytes.subarray(0, this.#length);
   }
 
   /** Skips the next encoded value. Where the naming changes an id, copies the skipped bytes and writes the new id. */
-  #rename(from: Cursor): void {
+  #rename(from: ByteCursor): void {
     const start = from.at;
     const tag = from.bytes[from.at++];
     if (tag <= TAG.undefined) return;

@@ -47,7 +47,7 @@ export const IGNORE = 8;
 export const REMOVE = CODES.indexOf("remove");
 export const SEND_ONCE = CODES.indexOf("sendOnce");
 
-export class Operations {
+export class PartOperations {
   readonly #parts: PartValues;
   readonly #clientCalls: ClientCalls;
   readonly #hashes = new PartCache<number>(HASHES_MAX);

@@ -4,13 +4,13 @@ import type { Saved } from "../store/savepoint.ts";
 import { CapacityError } from "./capacity-error.ts";
 import { compareBytes } from "./codec.ts";
 import { SEND_ONCE } from "./operations.ts";
-import type { Form, StoredKind } from "./part-kinds.ts";
+import type { PartForm, StoredKind } from "./part-kinds.ts";
 import { type PartTable, ROW, UNUSED } from "./part-table.ts";
 
 /** Describes one part kind (see part-kinds.ts) in a checkpoint. `contentAt`: where the content starts in a row. */
 export interface PersistedKind {
   readonly kind: number;
-  readonly form: Form | "note";
+  readonly form: PartForm | "note";
   readonly members: number;
   readonly contentAt: number;
 }

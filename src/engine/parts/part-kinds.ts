@@ -13,10 +13,10 @@ import type { RecordType } from "../../spec/values/record-types.ts";
  * (message, count) pairs. `ordered` is a queue of messages. `operation` is a (slot, code, operand) triple. `changes` is
  * a list of (field position, value) pairs.
  */
-export type Form = "value" | "fields" | "unordered" | "ordered" | "operation" | "changes";
+export type PartForm = "value" | "fields" | "unordered" | "ordered" | "operation" | "changes";
 
 /** The type and the field names of a part's value. */
-export interface Shape {
+export interface PartShape {
   /** Null for value objects and for values without fields. */
   readonly type: RecordType | null;
   readonly fields: readonly string[] | null;
@@ -24,7 +24,7 @@ export interface Shape {
 }
 
 interface KindForm {
-  readonly form: Form;
+  readonly form: PartForm;
   readonly declared: StateVariable | null;
   /** The kind of the part's members (fields or messages); -1 if the part has no members. */
   readonly members: number;
@@ -43,7 +43,7 @@ export interface StoredKind extends KindForm {
   /** By part id: the offset of the part's content in the arena; 0 if not cached yet. */
   starts: Int32Array;
   /** By shape id. */
-  readonly shapes: (Shape | undefined)[];
+  readonly shapes: (PartShape | undefined)[];
   /** Shape ids, by record type or by array of field names. */
   readonly shapeIds: WeakMap<object, number>;
   readonly freeIds: number[];
@@ -53,7 +53,7 @@ export interface StoredKind extends KindForm {
 export function kindsOf(model: Model, hasSymmetry: boolean) {
   const eventKind = new Int32Array(model.variables.length).fill(-1);
   const others: KindForm[] = [];
-  const add = (form: Form, signatureLists = 0, members = -1): number =>
+  const add = (form: PartForm, signatureLists = 0, members = -1): number =>
     model.variables.length + others.push({ form, members, declared: null, signatureLists }) - 1;
   // Variables with the same owners share one part kind for their field values. Bucket variables share with none.
   const valueKinds = new Map<string, number>();

@@ -7,8 +7,8 @@ import type { SharedMemory } from "../store/memory.ts";
 import type { Permutation, ScalarsetMembers } from "../symmetry/permutation.ts";
 import { LINK_MASK, Ranking, VARIABLE_MASK } from "../symmetry/ranking.ts";
 import { ClientCalls } from "./client-calls.ts";
-import type { Naming } from "./codec.ts";
-import { CODES, type Code, isOfMessage, Operations } from "./operations.ts";
+import type { IdNumbering } from "./codec.ts";
+import { CODES, type Code, isOfMessage, PartOperations } from "./operations.ts";
 import type { StoredKind } from "./part-kinds.ts";
 import { ROW } from "./part-table.ts";
 import { PartValues } from "./part-values.ts";
@@ -16,7 +16,7 @@ import { avalanche, sortPairs } from "./words.ts";
 
 export class PartStore extends PartValues {
   readonly clientCalls: ClientCalls;
-  readonly operations: Operations;
+  readonly operations: PartOperations;
   /** By slot: its index among the slots of its state variable. */
   readonly #offsetAt: Int32Array;
   readonly #declared: readonly StateVariable[];
@@ -24,7 +24,7 @@ export class PartStore extends PartValues {
   constructor(model: Model, names: ScalarsetMembers, memory: SharedMemory) {
     super(model, names, memory);
     this.clientCalls = new ClientCalls(this, model);
-    this.operations = new Operations(this, this.clientCalls);
+    this.operations = new PartOperations(this, this.clientCalls);
     this.#declared = model.variables;
     this.#offsetAt = this.kindAt.map((kind, slot) => slot - model.variables[kind].firstSlot);
   }
@@ -102,7 +102,7 @@ export class PartStore extends PartValues {
     return this.codec.encode(value, permutation === null ? null : this.#namingOf(permutation));
   }
 
-  #namingOf(permutation: Permutation): Naming {
+  #namingOf(permutation: Permutation): IdNumbering {
     const { firstName } = this.names;
     return (set, index) => {
       const first = firstName[set];

@@ -7,7 +7,7 @@ import { type ObservedParts, SHAPE } from "../evaluation/observe.ts";
 import { KEY_POSITION, keyOfField, SIZE, SIZE_POSITION } from "../split/key-reads.ts";
 import { atPath, compareBytes } from "./codec.ts";
 import { PartCache } from "./part-cache.ts";
-import type { Shape, StoredKind } from "./part-kinds.ts";
+import type { PartShape, StoredKind } from "./part-kinds.ts";
 import { PartTable, ROW } from "./part-table.ts";
 import { STRING_LENGTH_MAX } from "./reader.ts";
 import { sortPairs } from "./words.ts";
@@ -112,13 +112,13 @@ export class PartValues extends PartTable {
   }
 
   /** Returns the shape with this id. A shape id is the first word of a part that has fields. */
-  #shapeOf(stored: StoredKind, id: number): Shape {
+  #shapeOf(stored: StoredKind, id: number): PartShape {
     const known = stored.shapes[id];
     if (known !== undefined) return known;
     const described = this.value(stored.members, id) as string | List<string | null>;
     const [name = null, ...fields] = described === WHOLE ? [] : described;
     const names = fields as string[];
-    const shape: Shape = {
+    const shape: PartShape = {
       type: name === null ? null : findRecordType(name, names)!,
       fields: described === WHOLE ? null : names,
       positions: new Map(names.map((field, at) => [field, at + 1])),
@@ -134,7 +134,7 @@ export class PartValues extends PartTable {
     return field === SHAPE ? 0 : this.shapeAt(this.kinds[kind], id).positions.get(field)!;
   }
 
-  shapeAt(stored: StoredKind, id: number): Shape {
+  shapeAt(stored: StoredKind, id: number): PartShape {
     return this.#shapeOf(stored, this.member(stored.ordinal, id, 0));
   }
 

@@ -34,7 +34,7 @@ function decodeString(bytes: Uint8Array, from: number, length: number): string {
 }
 
 /** A position in an encoding. */
-export class Cursor {
+export class ByteCursor {
   readonly bytes: Uint8Array;
   at = 0;
 
@@ -52,7 +52,7 @@ export class Cursor {
   }
 }
 
-export class Reader extends Cursor {
+export class ValueDecoder extends ByteCursor {
   readonly #sets: readonly IdSet[];
   readonly #reversed: boolean;
   readonly #isOfCopy: boolean;

@@ -9,7 +9,13 @@ import { argumentsOf, isValueObject } from "../../spec/values/value.ts";
 import type { ObservedParts, ObservedSource, PartAt } from "../evaluation/observe.ts";
 import { fieldOfKey, KEY_OF_ENTRY, KEY_POSITION, SIZE, SIZE_POSITION } from "../split/key-reads.ts";
 import { type Splits, UNSPLIT } from "../split/plan.ts";
-import { type Entry, type PartReader, PlanMismatch, type Split, type Write } from "../split/split.ts";
+import {
+  type CollectionEntry,
+  type PartReader,
+  type PartWrite,
+  PlanMismatch,
+  type SplitValue,
+} from "../split/split.ts";
 import { splittingOf } from "../split/split-model.ts";
 import { SplitWanted } from "../split/split-wanted.ts";
 import { CapacityError } from "./capacity-error.ts";
@@ -23,7 +29,7 @@ export class StateValues {
   readonly isSplit: boolean;
   readonly #model: Model;
   readonly #parts: PartStore;
-  readonly #splits: ReadonlyMap<number, Split>;
+  readonly #splits: ReadonlyMap<number, SplitValue>;
   readonly #readers = new WeakMap<ObservedSource, PartReader>();
 
   constructor(model: Model, parts: PartStore) {
@@ -96,8 +102,8 @@ export class StateValues {
   }
 
   /** Returns the writes that store a split variable's value. Throws SplitWanted if the value does not fit the split. */
-  #writes(slot: number, value: unknown, reader: PartReader | null): Write[] {
-    const writes: Write[] = [];
+  #writes(slot: number, value: unknown, reader: PartReader | null): PartWrite[] {
+    const writes: PartWrite[] = [];
     try {
       this.#splits.get(slot)!.write(value, reader, writes);
     } catch (error) {
@@ -108,10 +114,10 @@ export class StateValues {
   }
 
   /** Returns the operations of an outcome, with each assignment to a split variable replaced by writes to parts. */
-  writesOf(operations: readonly Operation[], source: ObservedSource): readonly (Operation | Write)[] {
+  writesOf(operations: readonly Operation[], source: ObservedSource): readonly (Operation | PartWrite)[] {
     if (!this.isSplit) return operations;
     const reader = this.#readers.get(source) ?? null;
-    return operations.flatMap((one): (Operation | Write)[] =>
+    return operations.flatMap((one): (Operation | PartWrite)[] =>
       this.isSplitAt(one.slot) ? this.#writes(one.slot, one.operand, reader) : [one],
     );
   }
@@ -155,7 +161,7 @@ export class StateValues {
 /** Maps a split collection's slots to its last result of `entries`. `buckets`: the ids that gave that result. */
 const lastEntries = new WeakMap<
   readonly number[],
-  { readonly parts: PartStore; readonly buckets: string; readonly entries: readonly Entry[] }
+  { readonly parts: PartStore; readonly buckets: string; readonly entries: readonly CollectionEntry[] }
 >();
 
 /** Reads the parts of split variables in a state, and reports each read to `source` unless that is null. */
@@ -171,12 +177,14 @@ function stateReader(
     return source === null ? parts.value(parts.kindAt[slot], ids[slot], isReversed) : source.read(slot);
   }
 
-  function entry(slot: number, key: unknown): Entry | null {
+  function entry(slot: number, key: unknown): CollectionEntry | null {
     const kind = parts.kindAt[slot];
     const id = idOfKey(kind, key);
     source?.note(slot, fieldOfKey(id));
     const found = parts.member(kind, ids[slot], KEY_POSITION + id);
-    return found === 0 ? null : (parts.value(parts.messageKindAt(slot), found - 1, isReversed) as Entry);
+    return found === 0
+      ? null
+      : (parts.value(parts.messageKindAt(slot), found - 1, isReversed) as CollectionEntry);
   }
 
   function idOfKey(kind: number, key: unknown): number {
@@ -193,7 +201,7 @@ function stateReader(
     return parts.member(parts.kindAt[slot], ids[slot], SIZE_POSITION);
   }
 
-  function entries(slots: readonly number[]): readonly Entry[] {
+  function entries(slots: readonly number[]): readonly CollectionEntry[] {
     for (const slot of slots) source?.note(slot, null);
     if (isReversed) return sorted(slots);
     const buckets = slots.map((slot) => ids[slot]).join();
@@ -204,12 +212,12 @@ function stateReader(
     return all;
   }
 
-  function sorted(slots: readonly number[]): Entry[] {
+  function sorted(slots: readonly number[]): CollectionEntry[] {
     const all = slots.flatMap((slot) => {
       const kind = parts.kindAt[slot];
       const entryKind = parts.messageKindAt(slot);
       return parts.messagesIn(kind, ids[slot], false).map((id) => ({
-        value: parts.value(entryKind, id, isReversed) as Entry,
+        value: parts.value(entryKind, id, isReversed) as CollectionEntry,
         bytes: parts.bytesOf(parts.keyKindOf(kind), parts.member(entryKind, id, KEY_OF_ENTRY)),
       }));
     });

@@ -16,7 +16,7 @@ import type { Check, CheckInstance, CheckKind, CheckMember } from "./check.ts";
 import type { Checks } from "./checks.ts";
 
 /** For a set of property instances (the "members"): caches the state values for which all of them are known to hold. */
-export interface Memoized {
+export interface GroupCache {
   /** Whether the members are closed under renaming. Then they hold in a state if they hold in its representative. */
   readonly isClosed: boolean;
   /** The slots that the members read and, for each of these slots, the fields that they read. */
@@ -35,10 +35,10 @@ export interface Memoized {
 interface GroupedCheck {
   readonly check: Check;
   readonly instances: readonly CheckInstance[];
-  readonly memoized: Memoized | null;
+  readonly memoized: GroupCache | null;
 }
 
-export interface CheckGroup extends Memoized {
+export interface CheckGroup extends GroupCache {
   readonly checks: readonly GroupedCheck[];
   /** The union of the `bit` masks of all `checks`. */
   readonly bits: number;
@@ -55,7 +55,7 @@ export class CheckGroups {
   readonly #kinds: readonly CheckKind[];
   readonly #isOfSteps: boolean;
   /** The caches, keyed by their instances, slots and fields. A cache survives regrouping if its key is unchanged. */
-  #memoized = new Map<string, Memoized>();
+  #memoized = new Map<string, GroupCache>();
   #stamp: number | null = null;
   #active = -1;
 
@@ -98,7 +98,7 @@ export class CheckGroups {
     for (const joined of byReads.values()) if (joined.length > 0) this.all.push(this.#groupOf(joined, old));
   }
 
-  #groupOf(members: readonly Member[], old: ReadonlyMap<string, Memoized>): CheckGroup {
+  #groupOf(members: readonly Member[], old: ReadonlyMap<string, GroupCache>): CheckGroup {
     const { isClosed, slots, projections, known, sources } = this.#memoizedFor(members, old);
     const checks = [...new Set(members.map(({ check }) => check))].map((check): GroupedCheck => {
       const own = members.filter((member) => member.check === check);
@@ -123,7 +123,7 @@ export class CheckGroups {
     };
   }
 
-  #memoizedFor(members: readonly Member[], old: ReadonlyMap<string, Memoized>): Memoized {
+  #memoizedFor(members: readonly Member[], old: ReadonlyMap<string, GroupCache>): GroupCache {
     const slots = Int32Array.from(new Set(members.flatMap(({ reads }) => reads))).sort();
     const checks = [...new Set(members.map(({ check }) => check))];
     const projections = Array.from(slots, (slot) => this.#checks.reads.projectionOf(checks, slot));

@@ -2,11 +2,11 @@
 
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import { withStep } from "../../spec/model/sees.ts";
-import type { Question } from "../evaluation/evaluate-spec.ts";
+import type { SpecPredicate } from "../evaluation/evaluate-spec.ts";
 import type { StepLabel } from "../evaluation/step-label.ts";
 import type { RenamedInstances } from "../symmetry/renamings.ts";
 
-export type CheckKind = Question["kind"];
+export type CheckKind = SpecPredicate["kind"];
 
 export interface CheckInstance {
   readonly ordinal: number;
@@ -25,7 +25,7 @@ export interface Check {
   readonly bit: number;
   /** The property, or null for constraints and final tests. */
   readonly property: PropertyDefinition | null;
-  readonly question: Question;
+  readonly question: SpecPredicate;
   readonly instances: readonly CheckInstance[];
   readonly renamed: RenamedInstances<CheckInstance>;
   /** The ordinals of the actions to whose steps this step property does not apply. */

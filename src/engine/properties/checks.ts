@@ -6,7 +6,7 @@ import type { PropertySelection } from "../../spec/selection.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Basis } from "../basis.ts";
 import { BEYOND, type DecisionTree } from "../evaluation/decision-tree.ts";
-import { ask, finalThrew, type Question } from "../evaluation/evaluate-spec.ts";
+import { ask, finalThrew, type SpecPredicate } from "../evaluation/evaluate-spec.ts";
 import { productOf } from "../evaluation/instances.ts";
 import { type Read, Recorder } from "../evaluation/observe.ts";
 import { type PlainEvaluation, PlainEvaluations } from "../evaluation/plain-evaluations.ts";
@@ -51,7 +51,7 @@ export interface CheckEvaluation extends AskedCheck {
 }
 
 /** An answer, and the encoded reads that lead to it in a decision tree. */
-export interface Path {
+export interface AnswerWithReads {
   readonly answer: CheckAnswer;
   readonly reads: readonly number[];
 }
@@ -69,7 +69,7 @@ export class Checks {
   /** Called for every observed evaluation, with the `reads` and `listed` of its Recorder. */
   onReads: ((check: Check, reads: readonly Read[], listed: readonly StateVariable[]) => void) | null = null;
   /** The hook of idle/idle-steps.ts, called for every new evaluation. It may add reads to the evaluation's key. */
-  widen: ((asked: AskedCheck, path: Path) => Path) | null = null;
+  widen: ((asked: AskedCheck, path: AnswerWithReads) => AnswerWithReads) | null = null;
   /** Called when a check causes a spec error; see ActionEvaluations.onSpecError. */
   onSpecError: (check: Check, error: RuleError) => void = (_, error) => {
     throw error;
@@ -115,7 +115,7 @@ export class Checks {
     this.#slotWords = slotWordsOf(model);
     let next = tablesAt + 1 + Checks.count(model) * (1 + model.variables.length);
     const actionOrdinal = new Map(model.actions.map((action) => [action.name, action.ordinal]));
-    const add = (question: Question): void => {
+    const add = (question: SpecPredicate): void => {
       const { kind, of } = question;
       const property = "bindings" in of ? of : null;
       const rows = property === null ? [{}] : productOf(property.bindings);
@@ -244,7 +244,7 @@ export class Checks {
   }
 
   /** Returns the answer in a state or on a step, with its reads. Calls the check unless the answer is memoized. */
-  pathOf(check: Check, instance: CheckInstance, before: Int32Array, after = before): Path {
+  pathOf(check: Check, instance: CheckInstance, before: Int32Array, after = before): AnswerWithReads {
     const root = this.#rootOf(check, instance, before, after);
     const reads: number[] = [];
     const answer = this.#known(root, before, after, reads);
@@ -252,12 +252,12 @@ export class Checks {
   }
 
   /** Decodes the reads of a path, including those of the audit. */
-  allReads({ reads }: Path): NodeRead[] {
+  allReads({ reads }: AnswerWithReads): NodeRead[] {
     return reads.map((what) => this.#readOf(what));
   }
 
   /** Decodes the reads of a path, without those that only the audit made. */
-  ownReads({ reads }: Path): NodeRead[] {
+  ownReads({ reads }: AnswerWithReads): NodeRead[] {
     return reads.filter((what) => what < BEYOND).map((what) => this.#readOf(what));
   }
 
@@ -361,7 +361,12 @@ export class Checks {
     return [answer, [...(plain?.reads ?? []), ...repeated, ...audited]];
   }
 
-  #evaluateAnew(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): Path {
+  #evaluateAnew(
+    check: Check,
+    instance: CheckInstance,
+    before: Int32Array,
+    after: Int32Array,
+  ): AnswerWithReads {
     const [answer, own] = this.#observedPath(check, instance, before, after);
     const path = this.widen?.({ check, instance, before, after }, { answer, reads: own }).reads ?? own;
     if (check.kind === "invariant") this.#parts.clientCalls.noteState(check.name, after);

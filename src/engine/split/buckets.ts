@@ -7,7 +7,7 @@ import { isCollection, isIndexed, isRecord } from "immutable";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { type Id, isId } from "../../spec/values/ids.ts";
 import { isValueObject } from "../../spec/values/value.ts";
-import type { Write } from "./split.ts";
+import type { PartWrite } from "./split.ts";
 
 const RECEIVER = /^m?(?:to|dest|destination|dst|receiver|recipient|target)$/i;
 const SENDER = /^m?(?:from|source|src|sender)$/i;
@@ -19,13 +19,13 @@ function rankOf(field: string): number {
 }
 
 /** A number or string that a spec uses for a node instead of an id. Symmetry does not rename it. */
-export type Name = string | number;
+export type NodeName = string | number;
 
-export function isName(value: unknown): value is Name {
+export function isName(value: unknown): value is NodeName {
   return typeof value === "string" || Number.isSafeInteger(value);
 }
 
-export interface Buckets {
+export interface NodeBuckets {
   /**
    * The bucket variables, each indexed by some id sets (its owners). A member goes to the first variable for which it
    * contains an id from every owner set. The last variable has no owners, so it accepts any member.
@@ -35,7 +35,7 @@ export interface Buckets {
    * `names` lists the numbers or strings that stand for nodes. `named` has a bucket variable for each pair (receiver,
    * sender) of them. A member goes to one of `variables` only if no variable in `named` fits it.
    */
-  readonly names: readonly Name[];
+  readonly names: readonly NodeName[];
   readonly named: readonly StateVariable[];
 }
 
@@ -55,7 +55,7 @@ export function idsIn(key: unknown): Id[] {
 }
 
 /** Returns the names of a message's receiver and sender; null if it has neither. If it has one, returns that twice. */
-export function namesIn(key: unknown): readonly [Name, Name] | null {
+export function namesIn(key: unknown): readonly [NodeName, NodeName] | null {
   const [first, second] = fieldsOf(key)
     .filter(([field]) => rankOf(field) < OTHER_RANK)
     .map(([, value]) => value)
@@ -63,9 +63,9 @@ export function namesIn(key: unknown): readonly [Name, Name] | null {
   return first === undefined ? null : [first, second ?? first];
 }
 
-export type Bucket = Pick<Write, "kind" | "slot">;
+export type Bucket = Pick<PartWrite, "kind" | "slot">;
 
-export function bucketOf({ variables, names, named }: Buckets, key: unknown): Bucket {
+export function bucketOf({ variables, names, named }: NodeBuckets, key: unknown): Bucket {
   const [to = -1, from = -1] =
     names.length === 0 ? [] : (namesIn(key) ?? []).map((name) => names.indexOf(name));
   if (to >= 0 && from >= 0) {

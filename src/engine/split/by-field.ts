@@ -1,20 +1,20 @@
-/** Splits a record or value object that holds collections. Each field has its own Split. */
+/** Splits a record or value object that holds collections. Each field has its own SplitValue. */
 import { isRecord } from "immutable";
 import { type RecordType, recordTypeOf } from "../../spec/values/record-types.ts";
 import { isValueObject, value as valueObject } from "../../spec/values/value.ts";
 import { fieldOf } from "../evaluation/observe.ts";
 import { type FieldReader, proxyOf, RecordProxy } from "../evaluation/record-proxy.ts";
-import { type PartReader, PlanMismatch, type Split, type Write } from "./split.ts";
+import { type PartReader, type PartWrite, PlanMismatch, type SplitValue } from "./split.ts";
 
 const VALUE_OBJECT: object = Object.getPrototypeOf(valueObject({}));
 
 /** `type`: the record type; null for a value object. */
-export function byField(type: RecordType | null, splits: ReadonlyMap<string, Split>): Split {
+export function byField(type: RecordType | null, splits: ReadonlyMap<string, SplitValue>): SplitValue {
   // The PartReader behind each proxy of the record.
   const readers = new WeakMap<FieldReader, PartReader>();
   return { joined, proxy: recordProxy, write };
 
-  function mapFields<T>(make: (split: Split) => T): Record<string, T> {
+  function mapFields<T>(make: (split: SplitValue) => T): Record<string, T> {
     return Object.fromEntries([...splits].map(([field, split]) => [field, make(split)]));
   }
 
@@ -38,7 +38,7 @@ export function byField(type: RecordType | null, splits: ReadonlyMap<string, Spl
     return new RecordProxy(fields, -1, type).record;
   }
 
-  function write(value: unknown, reader: PartReader | null, writes: Write[]): void {
+  function write(value: unknown, reader: PartReader | null, writes: PartWrite[]): void {
     const proxy = proxyOf(value);
     if (proxy !== undefined && readers.get(proxy.reader) === reader)
       for (const [field, made] of proxy.changed) splits.get(field)!.write(made, reader, writes);

@@ -2,7 +2,7 @@
 import { Map as ImmutableMap, is } from "immutable";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { changesOf, collectionProxy, type SplitCollection } from "./collection-proxy.ts";
-import { type Entry, isPlainMap, type PartReader, PlanMismatch, type Write } from "./split.ts";
+import { type CollectionEntry, isPlainMap, type PartReader, type PartWrite, PlanMismatch } from "./split.ts";
 
 /** The value stored in a key's slot while the Map does not contain that key. */
 const ABSENT = "\u0000absent";
@@ -19,7 +19,7 @@ export function byKey(slots: readonly Slot[]): SplitCollection {
   const split = { isMap: true, entry: entryOf, size, joined, proxy, write };
   return split;
 
-  function entryOf(reader: PartReader, key: unknown): Entry | null {
+  function entryOf(reader: PartReader, key: unknown): CollectionEntry | null {
     const slot = slotOf.get(key) ?? slots.find((one) => is(one.key, key));
     const value = slot === undefined ? ABSENT : reader.part(slot.slot);
     return value === ABSENT ? null : { key, value };
@@ -44,9 +44,9 @@ export function byKey(slots: readonly Slot[]): SplitCollection {
     return collectionProxy(split, reader);
   }
 
-  function write(map: unknown, reader: PartReader | null, writes: Write[]): void {
+  function write(map: unknown, reader: PartReader | null, writes: PartWrite[]): void {
     const parts = new Map<Slot, unknown>();
-    const put = (key: unknown, entry: Entry | null): void => {
+    const put = (key: unknown, entry: CollectionEntry | null): void => {
       const slot = slotOf.get(key);
       if (slot === undefined || entry?.value === ABSENT) throw new PlanMismatch();
       parts.set(slot, entry === null ? ABSENT : entry.value);

@@ -3,7 +3,14 @@ import { Map as ImmutableMap, Set as ImmutableSet } from "immutable";
 import { value as valueObject } from "../../spec/values/value.ts";
 import type { Bucket } from "./buckets.ts";
 import { changesOf, collectionProxy, type SplitCollection } from "./collection-proxy.ts";
-import { type Entry, isPlainMap, isPlainSet, type PartReader, PlanMismatch, type Write } from "./split.ts";
+import {
+  type CollectionEntry,
+  isPlainMap,
+  isPlainSet,
+  type PartReader,
+  type PartWrite,
+  PlanMismatch,
+} from "./split.ts";
 
 export class ByMember implements SplitCollection {
   readonly isMap: boolean;
@@ -11,7 +18,7 @@ export class ByMember implements SplitCollection {
   readonly #bucketOf: (key: unknown) => Bucket;
   readonly #slots: readonly number[];
   /** The last result of `joined`, cached because many evaluations in one state iterate over the whole collection. */
-  #last: { readonly entries: readonly Entry[]; readonly joined: unknown } | null = null;
+  #last: { readonly entries: readonly CollectionEntry[]; readonly joined: unknown } | null = null;
 
   constructor(isMap: boolean, buckets: readonly Bucket[], bucketOf: (key: unknown) => Bucket) {
     this.isMap = isMap;
@@ -20,7 +27,7 @@ export class ByMember implements SplitCollection {
     this.#slots = buckets.map(({ slot }) => slot);
   }
 
-  entry(reader: PartReader, key: unknown): Entry | null {
+  entry(reader: PartReader, key: unknown): CollectionEntry | null {
     return reader.entry(this.#bucketOf(key).slot, key);
   }
 
@@ -35,7 +42,7 @@ export class ByMember implements SplitCollection {
     return this.#last.joined;
   }
 
-  #collectionOf(entries: readonly Entry[]): unknown {
+  #collectionOf(entries: readonly CollectionEntry[]): unknown {
     return this.isMap
       ? ImmutableMap(entries.map(({ key, value }) => [key, value]))
       : ImmutableSet(entries.map(({ key }) => key));
@@ -45,7 +52,7 @@ export class ByMember implements SplitCollection {
     return collectionProxy(this, reader);
   }
 
-  write(collection: unknown, reader: PartReader | null, writes: Write[]): void {
+  write(collection: unknown, reader: PartReader | null, writes: PartWrite[]): void {
     const changes = changesOf(collection, this, reader);
     if (changes === null) return this.#writeAll(collection, writes);
     // No bucket may hold an entry that the same step overwrites, because the warnings inspect all buckets.
@@ -57,10 +64,10 @@ export class ByMember implements SplitCollection {
     }
   }
 
-  #writeAll(collection: unknown, writes: Write[]): void {
+  #writeAll(collection: unknown, writes: PartWrite[]): void {
     if (!(this.isMap ? isPlainMap(collection) : isPlainSet(collection))) throw new PlanMismatch();
     // A bucket is stored like a mailbox, with one copy of each entry.
-    const buckets = new Map(this.#slots.map((slot) => [slot, [] as [Entry, 1][]]));
+    const buckets = new Map(this.#slots.map((slot) => [slot, [] as [CollectionEntry, 1][]]));
     for (const [key, value] of (collection as ImmutableMap<unknown, unknown>).entries())
       buckets
         .get(this.#bucketOf(key).slot)!

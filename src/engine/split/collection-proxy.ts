@@ -18,18 +18,18 @@ import {
 import { INSPECT } from "../../spec/values/printing.ts";
 import { Unordered } from "../../spec/values/unordered.ts";
 import { keysOf } from "./selection.ts";
-import type { Entry, PartReader, Split } from "./split.ts";
+import type { CollectionEntry, PartReader, SplitValue } from "./split.ts";
 
-export interface SplitCollection extends Split {
+export interface SplitCollection extends SplitValue {
   readonly isMap: boolean;
-  entry(reader: PartReader, key: unknown): Entry | null;
+  entry(reader: PartReader, key: unknown): CollectionEntry | null;
   size(reader: PartReader): number;
 }
 
 /** A key that was set, or removed (`entry` is null). */
 export interface KeyChange {
   readonly key: unknown;
-  readonly entry: Entry | null;
+  readonly entry: CollectionEntry | null;
 }
 
 type AnyMap = ImmutableMap<unknown, unknown>;
@@ -53,7 +53,7 @@ class Content {
     this.changes = changes;
   }
 
-  entry(key: unknown): Entry | null {
+  entry(key: unknown): CollectionEntry | null {
     const change = this.changes.findLast((one) => is(one.key, key));
     return change === undefined ? this.split.entry(this.reader, key) : change.entry;
   }
@@ -201,7 +201,7 @@ export function unchanged(value: unknown): SplitCollection | null {
 /** Returns the changes, in order, if `value` is a proxy of `split` that `reader` created; else null. */
 export function changesOf(
   value: unknown,
-  split: Split,
+  split: SplitValue,
   reader: PartReader | null,
 ): readonly KeyChange[] | null {
   const content = contentOf(value);

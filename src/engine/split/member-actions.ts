@@ -12,7 +12,7 @@ import { productOf } from "../evaluation/instances.ts";
 import { ByMember } from "./by-member.ts";
 import { unchanged } from "./collection-proxy.ts";
 import { keysOwner, selecting } from "./selection.ts";
-import type { Entry, PartReader, Split } from "./split.ts";
+import type { CollectionEntry, PartReader, SplitValue } from "./split.ts";
 
 /** Limit on (buckets * bindings) of an action. Above it, the action iterates over the whole collection instead. */
 const INSTANCES_MAX = 20_000;
@@ -23,7 +23,7 @@ const INSTANCES_MAX = 20_000;
  */
 export function forEachMember(
   action: ActionDefinition,
-  splits: ReadonlyMap<number, Split>,
+  splits: ReadonlyMap<number, SplitValue>,
 ): ActionDefinition {
   if (action.computed.length !== 1) return action;
   const { values } = action.computed[0];
@@ -39,7 +39,7 @@ export function forEachMember(
     members: {
       buckets: [...new Set(of.buckets.map(({ kind }) => kind))],
       range(state, bound, member, isWhole) {
-        const entry = member as Entry;
+        const entry = member as CollectionEntry;
         if (isWhole) return Unordered.itemsOf(values(state, bound)).filter((one) => is(one, entry.key));
         if (keysIn(selecting(() => values(state, bound))) !== of)
           throw new RuleError("takes a parameter from different collections in different states");
@@ -59,7 +59,7 @@ function keysIn(range: unknown): object | null {
 function collectionOf(
   action: string,
   range: (state: State) => unknown,
-  splits: ReadonlyMap<number, Split>,
+  splits: ReadonlyMap<number, SplitValue>,
 ): object | null {
   const refuse = (): never => {
     throw new RuleError("reads a state variable to compute the values of a parameter");

@@ -7,7 +7,7 @@ import { type IdSet, isId } from "../../spec/values/ids.ts";
 import { recordTypeOf } from "../../spec/values/record-types.ts";
 import { isValueObject } from "../../spec/values/value.ts";
 import { fieldOf, SHAPE } from "../evaluation/observe.ts";
-import { idsIn, isName, type Name, namesIn } from "./buckets.ts";
+import { idsIn, isName, type NodeName, namesIn } from "./buckets.ts";
 import { isPlainMap, isPlainSet } from "./split.ts";
 
 /** How a value is split. It is JSON, because threads and checkpoints share it. Id sets are given by ordinal. */
@@ -20,7 +20,7 @@ export type SplitRule =
       readonly isMap: boolean;
       readonly buckets: readonly (readonly number[])[];
       /** Set if messages name nodes by numbers or strings. Each pair of these names gets a bucket too. */
-      readonly names?: readonly Name[];
+      readonly names?: readonly NodeName[];
     }
   | {
       readonly by: "field";
@@ -109,7 +109,7 @@ function bucketsFor(keys: readonly unknown[], sets: readonly IdSet[]): number[][
 }
 
 /** The keys are messages. Returns the numbers and strings used as their senders or receivers; {} if none or too many. */
-function namesFor(keys: readonly unknown[]): { readonly names?: Name[] } {
+function namesFor(keys: readonly unknown[]): { readonly names?: NodeName[] } {
   const names = [...new Set(keys.flatMap((key) => namesIn(key) ?? []))];
   // Sort by JSON, because 1 and "1" are different names.
   names.sort((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1));

@@ -15,13 +15,13 @@ import { byKey, type Slot } from "./by-key.ts";
 import { ByMember } from "./by-member.ts";
 import { forEachMember } from "./member-actions.ts";
 import type { SplitRule, Splits } from "./plan.ts";
-import { inOnePart, type Split } from "./split.ts";
+import { inOnePart, type SplitValue } from "./split.ts";
 
 export interface Splitting {
   readonly declared: Model;
   readonly plans: Splits;
   /** By the slot of the split variable. */
-  readonly splits: ReadonlyMap<number, Split>;
+  readonly splits: ReadonlyMap<number, SplitValue>;
 }
 
 /** Limit on state variables, which cost memory and time. Buckets for node names are not added beyond it. */
@@ -38,7 +38,7 @@ export function splitModel(declared: Model, plans: Splits = {}): Model {
   if (Object.keys(plans).length === 0) return declared;
   const all = [...declared.variables];
   let { slotCount } = declared;
-  const splits = new Map<number, Split>();
+  const splits = new Map<number, SplitValue>();
   for (const variable of declared.variables) {
     const plan = plans[variable.ordinal];
     if (plan?.by === "member" && variable.role === "perNode") {
@@ -59,7 +59,7 @@ export function splitModel(declared: Model, plans: Splits = {}): Model {
   return model;
 
   /** Adds the slots that store one value inside the variable `of`. `name` is the path to that value. */
-  function splitOf(of: StateVariable, name: string, plan: SplitRule): Split {
+  function splitOf(of: StateVariable, name: string, plan: SplitRule): SplitValue {
     switch (plan.by) {
       case "nothing":
         return inOnePart(add(of, name, []));
@@ -92,7 +92,7 @@ export function splitModel(declared: Model, plans: Splits = {}): Model {
     }
   }
 
-  function sortedByKey(slots: Slot[]): Split {
+  function sortedByKey(slots: Slot[]): SplitValue {
     const codec = new Codec(declared.idSets);
     slots.sort((a, b) => compareBytes(codec.encode(a.key), codec.encode(b.key)));
     return byKey(slots);

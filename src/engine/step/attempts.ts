@@ -3,7 +3,7 @@
 import type { FaultKind } from "../../spec/faults/kinds.ts";
 import type { Operation } from "../../spec/state/made.ts";
 import { Disabled, type StateVariable } from "../../spec/state/state-variable.ts";
-import type { Attempt, AttemptedOutcome, Attempts } from "../evaluation/deadlock.ts";
+import type { AttemptedOutcome, Attempts, EnablednessEvaluation } from "../evaluation/deadlock.ts";
 import { evaluateAction } from "../evaluation/evaluate-spec.ts";
 import { type Instance, messagesFor } from "../evaluation/instances.ts";
 import { Recorder } from "../evaluation/observe.ts";
@@ -36,7 +36,7 @@ export class PlainAttempts implements Attempts<Parts> {
     return parts[firstSlot] as number;
   }
 
-  attemptsOf(instance: Instance, parts: Parts): Attempt[] {
+  attemptsOf(instance: Instance, parts: Parts): EnablednessEvaluation[] {
     const partAt = (slot: number): unknown => parts[slot];
     return messagesFor(instance, partAt).map((message) => {
       const recorder = new Recorder();

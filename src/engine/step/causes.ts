@@ -16,7 +16,7 @@
 import { isList, isMap } from "immutable";
 import type { Channel, Mailbox } from "../../spec/state/state-variable.ts";
 import { isValueObject, value } from "../../spec/values/value.ts";
-import { ask, evaluateAction, type Question, supposing } from "../evaluation/evaluate-spec.ts";
+import { ask, evaluateAction, type SpecPredicate, supposing } from "../evaluation/evaluate-spec.ts";
 import { type Instance, messagesFor } from "../evaluation/instances.ts";
 import { partsOf, type Read, Recorder, SHAPE } from "../evaluation/observe.ts";
 import { isSameAt, shownAt, valueAt, writerOf } from "./evaluate.ts";
@@ -25,11 +25,11 @@ import { type Parts, readerOf, type Stepper } from "./stepper.ts";
 import { type Cause, type Effect, OPERATIONS } from "./trace.ts";
 
 /** The failure at the end of a path: a property with values for its parameters, or an action that threw. */
-export type Failure =
-  | { readonly question: Question; readonly bound: Record<string, unknown> }
+export type FailedCall =
+  | { readonly question: SpecPredicate; readonly bound: Record<string, unknown> }
   | { readonly instance: Instance; readonly argument: unknown };
 
-export interface FailedPath {
+export interface FailedTrace {
   readonly states: readonly Parts[];
   /** `steps[i]` leads from `states[i]` to `states[i + 1]`. */
   readonly steps: readonly {
@@ -37,7 +37,7 @@ export interface FailedPath {
     readonly argument: unknown;
     readonly sent: readonly { readonly slot: number; readonly message: unknown }[];
   }[];
-  readonly failure: Failure;
+  readonly failure: FailedCall;
 }
 
 /** A piece of a state: a slot's value, one field of that value, or a message on a link. */
@@ -62,7 +62,7 @@ const STEPS_MAX = 1_000;
 const WRITES_MAX = 8;
 
 /** Returns the causes of the failure, those of later steps first. Returns none if the path exceeds STEPS_MAX. */
-export function causesOf(stepper: Stepper, { states, steps, failure }: FailedPath): Cause[] {
+export function causesOf(stepper: Stepper, { states, steps, failure }: FailedTrace): Cause[] {
   if (steps.length > STEPS_MAX) return [];
   /** For each step: the items that it wrote and that a later step or the failure needed. */
   const neededOf: Item[][] = states.map(() => []);

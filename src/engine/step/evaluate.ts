@@ -6,7 +6,7 @@ import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import { type SeenStep, withStep } from "../../spec/model/sees.ts";
 import { stutteringRule } from "../../spec/model/stuttering.ts";
 import { HIDDEN } from "../../spec/values/value.ts";
-import { ask, evaluateAction, type Question } from "../evaluation/evaluate-spec.ts";
+import { ask, evaluateAction, type SpecPredicate } from "../evaluation/evaluate-spec.ts";
 import { messagesFor, productOf } from "../evaluation/instances.ts";
 import { fieldOf, isFielded, type Read, Recorder, SHAPE } from "../evaluation/observe.ts";
 import { wholeReads } from "../evaluation/plain-evaluations.ts";
@@ -19,7 +19,7 @@ import { type Parts, readerOf, type Stepper } from "./stepper.ts";
 import { falseConjunctIn } from "./subformulas.ts";
 import type { ReadValue, Violation, ViolationKind } from "./trace.ts";
 
-export interface Failure
+export interface EvaluatedFailure
   extends Pick<
     Violation,
     | "instance"
@@ -41,7 +41,7 @@ export interface Failure
 }
 
 /** A trace so far: its states, and the names of the actions between them. */
-export interface Path {
+export interface DecodedTrace {
   readonly states: readonly Parts[];
   readonly actions: readonly string[];
   /** The label of the last step (see `Stepper.labelOf`), or null. */
@@ -52,12 +52,12 @@ export interface Path {
  * Returns the predicates to evaluate at the end of a path. They include goals, premises and constraints. For these,
  * false is no failure, but throwing an error is.
  */
-export function questionsOf(stepper: Stepper, { states, actions }: Path): Question[] {
+export function questionsOf(stepper: Stepper, { states, actions }: DecodedTrace): SpecPredicate[] {
   const { model } = stepper;
   const last = actions.at(-1);
   const [before, after] = [states.at(-2), states.at(-1)!];
   const moved = before !== undefined && stepper.keyOf(before) !== stepper.keyOf(after);
-  const asked = model.properties.flatMap((of): Question[] => {
+  const asked = model.properties.flatMap((of): SpecPredicate[] => {
     const { kind, expected, except, premise } = of;
     if (of.isInitial === true && before !== undefined) return [];
     const isAsked =
@@ -69,12 +69,12 @@ export function questionsOf(stepper: Stepper, { states, actions }: Path): Questi
       ...(premise === null ? [] : [{ kind: "premise" as const, of }]),
     ];
   });
-  return [...asked, ...model.constraints.map((of): Question => ({ kind: "constraint", of }))];
+  return [...asked, ...model.constraints.map((of): SpecPredicate => ({ kind: "constraint", of }))];
 }
 
 /** Returns the predicates that fail or throw at the end of a path, each with its first failing parameter values. */
-export function failedProperties(stepper: Stepper, path: Path): Failure[] {
-  const found: Failure[] = [];
+export function failedProperties(stepper: Stepper, path: DecodedTrace): EvaluatedFailure[] {
+  const found: EvaluatedFailure[] = [];
   for (const question of questionsOf(stepper, path)) {
     const { name, location } = question.of;
     const kind = question.kind === "invariant" || question.kind === "step" ? question.kind : "other";
@@ -117,20 +117,20 @@ export function failedProperties(stepper: Stepper, path: Path): Failure[] {
 function warningAt(
   stepper: Stepper,
   { isWarning, explain }: PropertyDefinition,
-  { states }: Path,
-): Pick<Failure, "isWarning" | "message"> | undefined {
+  { states }: DecodedTrace,
+): Pick<EvaluatedFailure, "isWarning" | "message"> | undefined {
   return isWarning && { isWarning, message: stepper.look(states.at(-1)!, (s) => explain!(s, s)) };
 }
 
 /** Returns the names of the reachability properties that are true at the end of a path. */
-export function reachedAt(stepper: Stepper, path: Pick<Path, "states">): string[] {
+export function reachedAt(stepper: Stepper, path: Pick<DecodedTrace, "states">): string[] {
   const reached = stepper.reachedIn(path.states.at(-1)!).filter(({ error }) => error === null);
   return [...new Set(reached.map(({ property }) => property.name))];
 }
 
 /** Returns the first failure of each action that throws at the end of a path. */
-export function failedActions(stepper: Stepper, { states }: Path): Failure[] {
-  const found: Failure[] = [];
+export function failedActions(stepper: Stepper, { states }: DecodedTrace): EvaluatedFailure[] {
+  const found: EvaluatedFailure[] = [];
   const partAt = readerOf(states.at(-1)!);
   for (const instance of stepper.instances)
     for (const message of messagesFor(instance, partAt)) {

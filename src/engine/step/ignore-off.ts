@@ -1,12 +1,12 @@
 /** Searches decoded states for a reason to switch `m.ignore` off (see engine/ignore/ignore-off.ts). */
 
-import { BreadthFirst } from "../../base/breadth-first.ts";
+import { BreadthFirstQueue } from "../../base/breadth-first.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { type SeenStep, withStep } from "../../spec/model/sees.ts";
 import type { PropertySelection } from "../../spec/selection.ts";
 import type { IgnoreOff } from "../../spec/state/ignoring.ts";
-import { ask, evaluateAction, type Question, supposing } from "../evaluation/evaluate-spec.ts";
+import { ask, evaluateAction, type SpecPredicate, supposing } from "../evaluation/evaluate-spec.ts";
 import { messagesFor, productOf } from "../evaluation/instances.ts";
 import { Recorder } from "../evaluation/observe.ts";
 import {
@@ -42,7 +42,7 @@ export function withNeededMessages(model: Model, walk: Walk): Model {
 
 function firstReason(stepper: Stepper, { properties, statesMax }: Walk): IgnoreOff | null {
   const checked = stepper.model.checkedProperties(properties);
-  const states = new BreadthFirst<Parts>();
+  const states = new BreadthFirstQueue<Parts>();
   for (const parts of stepper.initialStates()) states.add(stepper.keyOf(parts), parts);
   for (const { state: parts, index } of states) {
     if (index >= statesMax) break;
@@ -112,7 +112,7 @@ function* seenReasons(
 /** Evaluates a predicate and yields any reasons to switch `m.ignore` off. Returns whether it holds for all bindings. */
 function* asked(
   model: Model,
-  question: Question,
+  question: SpecPredicate,
   before: Parts,
   { after, label }: { readonly after: Parts; readonly label: SeenStep | null } = {
     after: before,

@@ -13,7 +13,7 @@ import { ask } from "../evaluation/evaluate-spec.ts";
 import { boundValue, type Instance } from "../evaluation/instances.ts";
 import { actionText } from "./step-text.ts";
 import { type Parts, readerOf, type Stepper } from "./stepper.ts";
-import type { Ending, FairProcess } from "./trace.ts";
+import type { FairProcess, LassoLoop } from "./trace.ts";
 
 /** The states of a lasso, starting with an initial state, and the steps between them. */
 export interface LassoTrace {
@@ -33,7 +33,7 @@ export function endingOf(
   property: PropertyDefinition,
   bound: Record<string, unknown>,
   lasso: LassoTrace,
-): Ending {
+): LassoLoop {
   const { states, loopTo } = lasso;
   const refuse = (why: string): never => {
     throw new Error(`bug in dscheck: the counterexample that it found for ${property.name} ${why}`);

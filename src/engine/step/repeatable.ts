@@ -4,7 +4,7 @@
  * search checks its own traces in the same way (sanitizer/audit/audit.ts).
  */
 import { IMPURITY, impure } from "../../spec/errors.ts";
-import { type Failure, failedProperties, type Path } from "./evaluate.ts";
+import { type DecodedTrace, type EvaluatedFailure, failedProperties } from "./evaluate.ts";
 import type { Parts, Stepper, Successor } from "./stepper.ts";
 
 /** Returns an equal state whose unordered collections were filled in reverse order. */
@@ -24,12 +24,16 @@ export function expectSameStep(stepper: Stepper, { from, instance, argument, par
 }
 
 /** Throws a RuleError unless a second evaluation finds the same failed properties at the end of the path. */
-export function expectSameFindings(stepper: Stepper, path: Path, findings: readonly Failure[]): void {
+export function expectSameFindings(
+  stepper: Stepper,
+  path: DecodedTrace,
+  findings: readonly EvaluatedFailure[],
+): void {
   const again = failedProperties(stepper, {
     ...path,
     states: path.states.map((parts, at) => (at < path.states.length - 2 ? parts : reversed(stepper, parts))),
   });
-  const isIn = (all: readonly Failure[], { kind, name }: Failure): boolean =>
+  const isIn = (all: readonly EvaluatedFailure[], { kind, name }: EvaluatedFailure): boolean =>
     all.some((one) => one.kind === kind && one.name === name);
   const other = again.find((one) => !isIn(findings, one)) ?? findings.find((one) => !isIn(again, one));
   if (other === undefined) return;

@@ -7,7 +7,13 @@ import { firstByKey } from "../../base/maps.ts";
 import { EvaluationError, messageOf, SpecError } from "../../spec/errors.ts";
 import { takesStepsBeforeError } from "../../spec/model/ordered.ts";
 import { differentInitialStates, differentStates, initialChoice, stepChoice } from "./choice.ts";
-import { type Failure, failedActions, failedProperties, type Path, reachedAt } from "./evaluate.ts";
+import {
+  type DecodedTrace,
+  type EvaluatedFailure,
+  failedActions,
+  failedProperties,
+  reachedAt,
+} from "./evaluate.ts";
 import { givenBefore } from "./given-steps.ts";
 import { matches } from "./pattern.ts";
 import { expectSameFindings, expectSameStep } from "./repeatable.ts";
@@ -42,7 +48,7 @@ export interface ScenarioStep {
 }
 
 /** The expected outcome of a scenario. */
-export interface Claim {
+export interface ScenarioClaim {
   readonly outcome: (typeof CLAIMS)[number];
   /** The name of the property or action. Null matches any name; it is also null for "holds" and "deadlock". */
   readonly name: string | null;
@@ -72,7 +78,7 @@ export interface Scenario {
 export interface ScenarioRun {
   readonly trace: readonly TraceStep[];
   /** The failures, in the order of the steps. */
-  readonly findings: readonly Failure[];
+  readonly findings: readonly EvaluatedFailure[];
   /** Reachability properties that are true at the end. */
   readonly reached: readonly string[];
   /** The steps that lead to a state that violates a constraint. A search would not expand such a state. */
@@ -82,12 +88,12 @@ export interface ScenarioRun {
 }
 
 /** One of the next states that an ambiguous step could mean. */
-export interface Alternative {
+export interface PossibleSuccessor {
   readonly state: ItfState;
   readonly choice: StepChoice;
 }
 
-export type Reason =
+export type StepRefusal =
   /** No enabled step has this text. `thrown` is the error message if the action threw, else null. */
   | { readonly kind: "not-enabled"; readonly enabled: readonly string[]; readonly thrown: string | null }
   /** The action is enabled only with other arguments, which `offered` lists. */
@@ -98,7 +104,7 @@ export type Reason =
   | {
       readonly kind: "ambiguous";
       readonly before: ItfState | null;
-      readonly alternatives: readonly Alternative[];
+      readonly alternatives: readonly PossibleSuccessor[];
     };
 
 /** A step of the scenario is not enabled, or is ambiguous. */
@@ -106,9 +112,9 @@ export class ScenarioError extends Error {
   override readonly name = "ScenarioError";
   /** 0 for the initial state. */
   readonly step: number;
-  readonly reason: Reason;
+  readonly reason: StepRefusal;
 
-  constructor(step: number, reason: Reason) {
+  constructor(step: number, reason: StepRefusal) {
     super(`step ${step}: ${reason.kind}`);
     this.step = step;
     this.reason = reason;
@@ -124,9 +130,9 @@ export function runScenario(stepper: Stepper, scenario: Scenario, onState?: OnSt
   let parts = initialState(stepper, scenario.initial, recording);
   const states: Parts[] = [parts];
   const actions: string[] = [];
-  const findings: Failure[] = [];
+  const findings: EvaluatedFailure[] = [];
   const outside: { step: number; constraint: string }[] = [];
-  const look = (label: Path["label"]): void => {
+  const look = (label: DecodedTrace["label"]): void => {
     const path = { states, actions, label };
     const failed = failedProperties(stepper, path);
     expectSameFindings(stepper, path, failed);
@@ -164,9 +170,9 @@ function beforeError<T>(run: () => T): T {
 /** Returns all failures at the end of a path: failed properties, actions that throw, and deadlock. */
 export function findingsAt(
   stepper: Stepper,
-  path: Path,
-  failed: readonly Failure[] = failedProperties(stepper, path),
-): Failure[] {
+  path: DecodedTrace,
+  failed: readonly EvaluatedFailure[] = failedProperties(stepper, path),
+): EvaluatedFailure[] {
   const parts = path.states.at(-1)!;
   const findings = [...failed];
   // The search does not expand a state that violates a constraint.
@@ -188,7 +194,7 @@ function evaluated<T>(what: string, evaluate: () => T): T {
   }
 }
 
-function deadlock(step: number, message: string): Failure {
+function deadlock(step: number, message: string): EvaluatedFailure {
   return { step, kind: "deadlock", name: "deadlock", instance: "", message, reads: [], location: null };
 }
 
@@ -275,13 +281,13 @@ function successorFor(
 }
 
 /** Returns the failure at the last step that the claim expects, or null. */
-export function claimedFinding(run: ScenarioRun, claim: Claim): Failure | null {
+export function claimedFinding(run: ScenarioRun, claim: ScenarioClaim): EvaluatedFailure | null {
   const last = run.trace.length - 1;
   return run.findings.find((finding) => finding.step === last && isClaimed(finding, claim)) ?? null;
 }
 
 /** Returns null if the claim is met, or else a message that says why not. */
-export function judge(run: ScenarioRun, claim: Claim): string | null {
+export function judge(run: ScenarioRun, claim: ScenarioClaim): string | null {
   const last = run.trace.length - 1;
   if (claim.outcome === "holds" || claim.outcome === "reached") {
     const first = run.findings.find(({ isWarning }) => !isWarning);
@@ -299,11 +305,11 @@ export function judge(run: ScenarioRun, claim: Claim): string | null {
   return `a different failure occurs: ${findingText(other)} ${stepText(last)}`;
 }
 
-function isClaimed({ kind, name, isWarning }: Failure, claim: Claim): boolean {
+function isClaimed({ kind, name, isWarning }: EvaluatedFailure, claim: ScenarioClaim): boolean {
   return OUTCOMES[kind] === claim.outcome && (claim.name === null ? !isWarning : claim.name === name);
 }
 
-function findingText({ kind, name, instance }: Failure): string {
+function findingText({ kind, name, instance }: EvaluatedFailure): string {
   switch (kind) {
     case "invariant":
     case "step":

@@ -67,7 +67,7 @@ export interface StepError {
   readonly message: string;
 }
 
-export interface Expansion {
+export interface StateExpansion {
   readonly successors: readonly Successor[];
   readonly errors: readonly StepError[];
   /** Whether some step was blocked only by a bound or a budget. */
@@ -175,7 +175,7 @@ export class Stepper {
   }
 
   /** Returns all steps from a state. Throws a RuleError if the spec does something forbidden. */
-  expand(parts: Parts): Expansion {
+  expand(parts: Parts): StateExpansion {
     const successors: Successor[] = [];
     const errors: StepError[] = [];
     const refused: Refused[] = [];
@@ -192,7 +192,7 @@ export class Stepper {
   }
 
   /** Returns the steps of one action instance. `message` is the message to deliver, if the action receives one. */
-  expandBy(instance: Instance, message: unknown, parts: Parts): Expansion {
+  expandBy(instance: Instance, message: unknown, parts: Parts): StateExpansion {
     const { name } = instance.action;
     const successors: Successor[] = [];
     // Evaluate once on proxies, as the search does, to reject reads of fields that a record lacks. The result may

@@ -4,6 +4,7 @@
  */
 import type { Place } from "../../base/place.ts";
 import type { FaultKind } from "../../spec/faults/kinds.ts";
+import type { Subformula } from "../../spec/model/front-end.ts";
 
 export type { Place };
 
@@ -11,12 +12,6 @@ export type { Place };
 export interface StackFrame extends Place {
   /** The text of the line. Absent while the place refers to the bundle. */
   readonly text?: string;
-}
-
-/** A part of a TLA+ formula. */
-export interface Subformula {
-  readonly text: string;
-  readonly location: Place;
 }
 
 /** A value of the spec. Maps, sets and tuples are objects with the field `#map`, `#set` or `#tup`. An id is its name. */
@@ -182,7 +177,7 @@ export type EffectDifference =
   | { readonly removed: TraceMessage; readonly isByCorrect: boolean };
 
 /** A value that disables a step. With the value `enabling` in its place, the step would be enabled. */
-export interface Obstacle extends Pick<ReadValue, "what" | "value"> {
+export interface DisablingValue extends Pick<ReadValue, "what" | "value"> {
   readonly enabling: Itf;
 }
 
@@ -197,7 +192,7 @@ export interface StepChange {
 export interface FirstDifference {
   readonly step: number;
   readonly effects: readonly EffectDifference[];
-  readonly obstacle?: Obstacle;
+  readonly obstacle?: DisablingValue;
   /** Set if only the correct version writes a value here, and reads it in a later step of the trace. */
   readonly omitsNeededWrite?: true;
 }
@@ -208,7 +203,7 @@ export interface FirstDifference {
  * `prevented` is a change that the failure needs, if the correct version cannot take the step.
  * `sharedWith` names a version without the variant's change that fails in the same way.
  */
-export type Comparison =
+export type TraceComparison =
   | (FirstDifference & {
       readonly version: string;
       readonly keptSince?: number;
@@ -218,7 +213,7 @@ export type Comparison =
   | { readonly failure: string };
 
 /** The loop of a lasso. The steps after `loopTo` repeat forever; if there are none, the behaviour stutters. */
-export interface Ending {
+export interface LassoLoop {
   /** The step whose state equals the last state of the trace. */
   readonly loopTo: number;
   /** For `leadsTo`: the step where the premise is true and after which the goal is never reached. */
@@ -319,13 +314,13 @@ export interface Violation {
   /** Set by the ordered search if TLC would report this temporal formula's violation with an invariant's exit code. */
   readonly isSafety?: true;
   /** For a temporal property: the loop at the end of the trace. */
-  readonly ending?: Ending;
+  readonly ending?: LassoLoop;
   /** Set if the temporal property was shown to hold with weak fairness for these actions, each of which is needed. */
   readonly missingFairness?: readonly string[];
   /** The earlier changes that led to the failure. Absent if they are unknown, as for a deadlock. */
   readonly causes?: readonly Cause[];
   /** Absent if no correct version is known, if it cannot be compared, or if it takes the same steps. */
-  readonly comparison?: Comparison;
+  readonly comparison?: TraceComparison;
   /** Set if a limit or an interrupt ended the search for `causes` early. */
   readonly isCutShort?: true;
 }

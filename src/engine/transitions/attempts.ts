@@ -2,7 +2,7 @@
 
 import { kindOfCode } from "../../spec/faults/kinds.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
-import type { Attempt, AttemptedOutcome, Attempts } from "../evaluation/deadlock.ts";
+import type { AttemptedOutcome, Attempts, EnablednessEvaluation } from "../evaluation/deadlock.ts";
 import { BEYOND } from "../evaluation/decision-tree.ts";
 import { ROW } from "../evaluation/evaluation-tree.ts";
 import type { Instance } from "../evaluation/instances.ts";
@@ -45,7 +45,7 @@ export class MemoizedAttempts implements Attempts<Int32Array> {
     return this.#actions.parts.value(ordinal, ids[firstSlot]) as number;
   }
 
-  attemptsOf(instance: Instance, ids: Int32Array): Attempt[] {
+  attemptsOf(instance: Instance, ids: Int32Array): EnablednessEvaluation[] {
     const { version } = this.#actions.trees;
     if (version !== this.#resultsVersion) this.#results.fill(0);
     this.#resultsVersion = version;
@@ -54,7 +54,7 @@ export class MemoizedAttempts implements Attempts<Int32Array> {
       .map((message) => this.#attempt(this.#actions.evaluate(instance, message, ids), ids));
   }
 
-  #attempt(evaluation: number, ids: Int32Array): Attempt {
+  #attempt(evaluation: number, ids: Int32Array): EnablednessEvaluation {
     const { rows } = this.#actions.trees;
     const reads: StateVariable[] = [];
     let at = evaluation + ROW.reads;

@@ -8,13 +8,13 @@ import type { ActionEvaluation, ActionEvaluations, CompiledOutcome } from "./act
 /** The `#observed` cache is emptied when it holds more evaluations than this. */
 const OBSERVED_MAX = 2 ** 16;
 
-export interface ReplayedStep {
+export interface UncachedStep {
   readonly instance: Instance;
   readonly outcome: CompiledOutcome;
   readonly to: Int32Array;
 }
 
-export class Replay {
+export class UncachedSuccessors {
   readonly #actions: ActionEvaluations;
   readonly #ignored: IgnoredMessages;
   /** The bits of a `boundsHit` mask that stand only for bounds. */
@@ -67,8 +67,8 @@ export class Replay {
   }
 
   /** Returns every successor of a state with its instance and outcome, in no particular order. */
-  successors(ids: Int32Array): ReplayedStep[] {
-    const found: ReplayedStep[] = [];
+  successors(ids: Int32Array): UncachedStep[] {
+    const found: UncachedStep[] = [];
     for (const instance of this.#actions.instances)
       for (const evaluation of this.#actions.evaluationsOf(instance, ids))
         for (const outcome of evaluation.outcomes) {
@@ -90,7 +90,7 @@ export class Replay {
     return to;
   }
 
-  /** Returns the part id after one write of an outcome; negative (see Operations.apply) if it is not possible. */
+  /** Returns the part id after one write of an outcome; negative (see PartOperations.apply) if it is not possible. */
   #applyStep(code: number, part: number): number {
     return code < 0 ? -1 - code : this.#actions.parts.operations.apply(code, part);
   }

@@ -19,8 +19,8 @@ import { BEYOND } from "../evaluation/decision-tree.ts";
 import { ROW } from "../evaluation/evaluation-tree.ts";
 import type { Instance } from "../evaluation/instances.ts";
 import { RefusedActions } from "../evaluation/refused-actions.ts";
-import type { IgnoredMessages, Link } from "../ignore/ignored.ts";
-import { bitsAt, bitsCount, type Layout, layoutFor, placesOf, placesWords } from "../layout.ts";
+import type { FilteredLink, IgnoredMessages } from "../ignore/ignored.ts";
+import { bitsAt, bitsCount, layoutFor, placesOf, placesWords, type VectorLayout } from "../layout.ts";
 import { ASSIGN, NOT_POSSIBLE } from "../parts/operations.ts";
 import type { Checks } from "../properties/checks.ts";
 import { Memo } from "../store/memo.ts";
@@ -47,18 +47,18 @@ import {
   REFUSED_FLAG,
 } from "./entry-layout.ts";
 import { type EntryTable, NO_ROOM } from "./entry-table.ts";
-import { Replay } from "./replay.ts";
+import { UncachedSuccessors } from "./replay.ts";
 
 const SEVERAL_READ = -1;
 const NOTHING_READ = -2;
 
 export class Transitions extends ActionEvaluations {
   readonly entries: EntryTable;
-  readonly replay: Replay;
+  readonly replay: UncachedSuccessors;
   readonly deadlocks: DeadlockRule<Int32Array>;
   readonly operations: Memo;
   readonly effects: Int32Array;
-  layout: Layout;
+  layout: VectorLayout;
   entryMask = 0;
   /** The bit widths of part ids, indexed by `bitsAt`; see layout.ts. */
   readonly bits: Int32Array;
@@ -109,7 +109,7 @@ export class Transitions extends ActionEvaluations {
     const count = bitsCount(model);
     super(basis, tablesAt + 2 * count);
     this.entries = entries;
-    this.replay = new Replay(this, ignored);
+    this.replay = new UncachedSuccessors(this, ignored);
     this.deadlocks = new DeadlockRule(model, new MemoizedAttempts(this, checks));
     this.#checks = checks;
     this.#ignored = ignored;
@@ -462,7 +462,7 @@ export class Transitions extends ActionEvaluations {
   }
 
   /** Like `operate`, for removing a link's ignored messages. `receiver` is the id of the receiver's value. */
-  dropIgnored(link: Link, part: number, receiver: number): Int32Array {
+  dropIgnored(link: FilteredLink, part: number, receiver: number): Int32Array {
     const result = this.#ignored.without(link, part, receiver);
     const values = this.#valuesOf(link.slot, part, result, result !== part);
     this.operations.put(this.#ignored.operationFor(link, receiver), part, values);

@@ -3,48 +3,48 @@
 import { cached } from "../../base/maps.ts";
 import type { Codec } from "../../engine/parts/codec.ts";
 import type { Parts } from "../../engine/step/stepper.ts";
-import type { Line } from "./claims.ts";
+import type { ClaimingLine } from "./claims.ts";
 import { hashOf, isSame } from "./equality.ts";
-import type { Failure } from "./properties.ts";
-import { applyAll, type Step } from "./steps.ts";
+import type { PropertyFailure } from "./properties.ts";
+import { applyAll, type MatchedStep } from "./steps.ts";
 
 /** A step of a behaviour, linked to the previous step. */
-export interface Link {
-  readonly previous: Link | null;
-  readonly step: Step;
+export interface LinkedStep {
+  readonly previous: LinkedStep | null;
+  readonly step: MatchedStep;
   /** The log line that the step explains. For an unseen step, which has no line of its own, the next line. */
-  readonly line: Line;
+  readonly line: ClaimingLine;
   readonly isUnseen: boolean;
 }
 
 /** A path through the spec. Only its first state is stored; `replayed` recomputes the other states. */
-export interface Path {
+export interface LinkedTrace {
   readonly start: Parts;
-  readonly last: Link | null;
+  readonly last: LinkedStep | null;
 }
 
-export interface Behaviour extends Path {
+export interface Behaviour extends LinkedTrace {
   readonly parts: Parts;
   /** For each machine: how many of its log lines the behaviour has explained. */
   readonly positions: readonly number[];
   readonly unseenCount: number;
   /** The first violated property, with the path up to the violation; null if there is none. */
-  readonly broken: (Failure & Path) | null;
+  readonly broken: (PropertyFailure & LinkedTrace) | null;
 }
 
-export interface Replayed {
-  readonly link: Link;
+export interface RecomputedStep {
+  readonly link: LinkedStep;
   readonly before: Parts;
   readonly after: Parts;
 }
 
-export function linksOf({ last }: Path): Link[] {
-  const links: Link[] = [];
+export function linksOf({ last }: LinkedTrace): LinkedStep[] {
+  const links: LinkedStep[] = [];
   for (let link = last; link !== null; link = link.previous) links.push(link);
   return links.reverse();
 }
 
-export function* replayed(path: Path): Generator<Replayed> {
+export function* replayed(path: LinkedTrace): Generator<RecomputedStep> {
   let before = path.start;
   for (const link of linksOf(path)) {
     const after = [...before];

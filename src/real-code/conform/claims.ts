@@ -24,7 +24,7 @@ export interface ShownPart {
 }
 
 /** The claim of a log line about a step or a state, according to one rule of the log map. */
-export interface Claim {
+export interface LogClaim {
   /** Null if the line only shows a state. The patterns for that state are then in `before`. */
   readonly action: ActionDefinition | null;
   /** The instances of the action that match `argument`. */
@@ -38,15 +38,15 @@ export interface Claim {
 }
 
 /** A log line, other than one that the log map says to ignore. */
-export interface Line extends LogPlace {
+export interface ClaimingLine extends LogPlace {
   readonly text: string;
   readonly kind: string;
   readonly time: number | null;
   /** One claim for each rule of the line's event. The line matches if at least one claim is true. */
-  readonly claims: readonly Claim[];
+  readonly claims: readonly LogClaim[];
 }
 
-interface Rule extends Pick<Claim, "action" | "instances"> {
+interface Rule extends Pick<LogClaim, "action" | "instances"> {
   readonly functions: Fields;
 }
 
@@ -69,7 +69,7 @@ export interface EventReader {
   /** The actions that may happen without a log line. */
   readonly unseen: readonly ActionDefinition[];
   /** Returns the claims of an event, or null if the map ignores the event. */
-  read(event: unknown): Pick<Line, "kind" | "time" | "claims"> | null;
+  read(event: unknown): Pick<ClaimingLine, "kind" | "time" | "claims"> | null;
   /** Returns the machine that logged an event, or null if the map has no `machine` function. */
   machineOf(event: unknown): string | null;
 }
@@ -85,7 +85,7 @@ export function eventReader({ actions, variables }: Model, map: AnyMap): EventRe
   const unseen = actions.filter((action) => listed?.includes(action) ?? !named.has(action));
   return { logged, unseen, read, machineOf };
 
-  function read(event: unknown): Pick<Line, "kind" | "time" | "claims"> | null {
+  function read(event: unknown): Pick<ClaimingLine, "kind" | "time" | "claims"> | null {
     const kind = called(map.kind, event, "kind");
     if (typeof kind !== "string")
       throw new MapError(`the map's kind() returned ${show(kind)}; expected a key of "events"`);
@@ -142,7 +142,7 @@ export function eventReader({ actions, variables }: Model, map: AnyMap): EventRe
     return { action, instances: action === null ? [] : instancesOf([action]), functions };
   }
 
-  function claimOf({ action, instances, functions }: Rule, event: unknown, where: string): Claim {
+  function claimOf({ action, instances, functions }: Rule, event: unknown, where: string): LogClaim {
     const shown = (field: string): unknown => {
       if (functions[field] === undefined) return {};
       const pattern = called(functions[field], event, `${where}.${field}`);

@@ -8,20 +8,27 @@ import type { Parts, Stepper } from "../../engine/step/stepper.ts";
 import type { Place } from "../../engine/step/trace.ts";
 import { callSite, type SourceLocation } from "../../spec/call-site.ts";
 import { isId } from "../../spec/values/ids.ts";
-import { type Behaviour, byPlausibility, type Link, linksOf, type Path, replayed } from "./behaviours.ts";
-import type { Line } from "./claims.ts";
+import {
+  type Behaviour,
+  byPlausibility,
+  type LinkedStep,
+  type LinkedTrace,
+  linksOf,
+  replayed,
+} from "./behaviours.ts";
+import type { ClaimingLine } from "./claims.ts";
 import { isSame } from "./equality.ts";
-import { type Attempt, nearestAttempt } from "./nearest.ts";
+import { type NearMiss, nearestAttempt } from "./nearest.ts";
 import { valueAtPath } from "./pattern.ts";
 import type { Log } from "./problem.ts";
-import type { BrokenProperty, Condition, Mismatch, SpecValue, StepAt } from "./result.ts";
-import { alone, type Call, type Steps } from "./steps.ts";
+import type { BrokenProperty, EvaluatedCondition, LogMismatch, SpecValue, StepAt } from "./result.ts";
+import { type AppliedAction, alone, type StepMatcher } from "./steps.ts";
 
 /** Access to the spec's source text. */
-export interface Source {
+export interface SourceAccess {
   readonly place: (location: SourceLocation | null) => Place | null;
   /** Calls `body`, and returns the boolean conditions of the spec's source that were evaluated in it, in order. */
-  readonly conditionsOf: (body: () => void) => Condition[];
+  readonly conditionsOf: (body: () => void) => EvaluatedCondition[];
 }
 
 /** Limits that keep the explanation quick and short. They do not affect the verdict. */
@@ -31,14 +38,14 @@ const CONDITIONS_MAX = 3;
 
 type SlotField = Pick<Read, "slot" | "field"> & { readonly path?: readonly string[] };
 
-export function explainerOf(stepper: Stepper, steps: Steps, source: Source) {
+export function explainerOf(stepper: Stepper, steps: StepMatcher, source: SourceAccess) {
   return { mismatches, violation };
 
   /** For each machine, explains why its next line does not match, using the behaviour that came closest to matching. */
   function mismatches(
     stuck: readonly Behaviour[],
     log: Log,
-  ): { readonly mismatch: Mismatch; readonly run: Behaviour }[] {
+  ): { readonly mismatch: LogMismatch; readonly run: Behaviour }[] {
     const sorted = stuck.toSorted(byPlausibility);
     const { positions } = sorted[0];
     const behaviours = sorted
@@ -53,7 +60,7 @@ export function explainerOf(stepper: Stepper, steps: Steps, source: Source) {
 
   function violation(broken: NonNullable<Behaviour["broken"]>): BrokenProperty {
     const { property, instance, explanation, reads, start, last } = broken;
-    const valuesOf = (side: 0 | 1, path: Path, suffix: string): SpecValue[] =>
+    const valuesOf = (side: 0 | 1, path: LinkedTrace, suffix: string): SpecValue[] =>
       valuesAt(
         path,
         reads.filter((read) => read.side === side),
@@ -73,7 +80,7 @@ export function explainerOf(stepper: Stepper, steps: Steps, source: Source) {
     };
   }
 
-  function mismatchOf(line: Line, attempt: Attempt): Mismatch {
+  function mismatchOf(line: ClaimingLine, attempt: NearMiss): LogMismatch {
     const { behaviour, claim, cause, call, step, assertion } = attempt;
     const path =
       step === undefined
@@ -115,9 +122,9 @@ export function explainerOf(stepper: Stepper, steps: Steps, source: Source) {
 
   /** Evaluates a call again, and returns the conditions that it tested and the values that it read. */
   function observed(
-    call: Call | undefined,
+    call: AppliedAction | undefined,
     parts: Parts,
-  ): { conditions: Condition[]; reads: readonly Read[] } {
+  ): { conditions: EvaluatedCondition[]; reads: readonly Read[] } {
     if (call === undefined) return { conditions: [], reads: [] };
     const recorder = new Recorder();
     const conditions = source.conditionsOf(() =>
@@ -126,14 +133,14 @@ export function explainerOf(stepper: Stepper, steps: Steps, source: Source) {
     return { conditions, reads: recorder.reads };
   }
 
-  function enabledSteps({ behaviour: { parts }, claim }: Attempt): string[] {
-    const actor = ({ action, bound }: Call["instance"]): unknown =>
+  function enabledSteps({ behaviour: { parts }, claim }: NearMiss): string[] {
+    const actor = ({ action, bound }: AppliedAction["instance"]): unknown =>
       action.receive === null ? Object.values(bound).find(isId) : bound.to;
     const ids = new Set([
       ...claim.instances.map(actor),
       ...claim.before.map(({ kind, slot }) => kind.ownerIds(slot)[0]),
     ]);
-    const isEnabled = (call: Call): boolean => steps.evaluate(call, parts).moves.length > 0;
+    const isEnabled = (call: AppliedAction): boolean => steps.evaluate(call, parts).moves.length > 0;
     const texts = stepper.instances
       .toSorted((one, other) => Number(ids.has(actor(other))) - Number(ids.has(actor(one))))
       // An action that is not in the log may throw in this state. Such an error is irrelevant to the log.
@@ -145,7 +152,7 @@ export function explainerOf(stepper: Stepper, steps: Steps, source: Source) {
   }
 
   /** Returns the values of the given slots and fields at the end of a path, each with the step that last wrote it. */
-  function valuesAt(path: Path, read: readonly SlotField[]): SpecValue[] {
+  function valuesAt(path: LinkedTrace, read: readonly SlotField[]): SpecValue[] {
     const slots = read.filter(({ field }) => field !== SHAPE);
     const { parts, writers } = writersOf(path, slots);
     return slots.map((slot, at) => ({
@@ -157,10 +164,10 @@ export function explainerOf(stepper: Stepper, steps: Steps, source: Source) {
 
   /** Returns the last state of a path, and for each slot the last step that changed it. */
   function writersOf(
-    path: Path,
+    path: LinkedTrace,
     slots: readonly (SlotField | null)[],
   ): { parts: Parts; writers: (StepAt | null)[] } {
-    const links = slots.map((): Link | null => null);
+    const links = slots.map((): LinkedStep | null => null);
     let parts = path.start;
     for (const made of replayed(path)) {
       parts = made.after;
@@ -175,21 +182,21 @@ export function explainerOf(stepper: Stepper, steps: Steps, source: Source) {
     return stepper.variableAt(slot).describe(slot);
   }
 
-  function stepAt({ step, line: { file, line }, isUnseen }: Link): StepAt {
+  function stepAt({ step, line: { file, line }, isUnseen }: LinkedStep): StepAt {
     const location = source.place(step.instance.action.location);
     return { file, line, action: textOf(step), unseen: isUnseen, location };
   }
 }
 
 /** Ranks a stuck machine. A low score suggests that it is at fault; a high score, that it waits for another machine. */
-function waits({ cause, claim, differences }: Attempt): number {
+function waits({ cause, claim, differences }: NearMiss): number {
   if (cause !== "message") return Number(cause === "guard");
   if (differences.length === 0) return Number.MAX_SAFE_INTEGER;
   // The link has messages, but none matches. On a FIFO channel, waiting cannot help: the wrong head stays in front.
   return claim.action!.receive!.network.role === "channel" ? 0 : 1 + differences.length;
 }
 
-function textOf({ instance, argument }: Call): string {
+function textOf({ instance, argument }: AppliedAction): string {
   return actionText(instance, argument);
 }
 
@@ -199,12 +206,12 @@ function valueAt(parts: Parts, { slot, field, path = [] }: SlotField): unknown {
 }
 
 /** Returns the slots that block a step but are not among its reads: a failed operation's slot, or its input links. */
-function slotsBehind({ cause, claim, refused }: Attempt): SlotField[] {
+function slotsBehind({ cause, claim, refused }: NearMiss): SlotField[] {
   if (refused !== undefined) return [{ slot: refused.slot, field: null }];
   return cause === "message" ? claim.instances.map(({ slot }) => ({ slot, field: null })) : [];
 }
 
-function reasonOf({ cause, claim, call, refused, assertion, differences }: Attempt): string {
+function reasonOf({ cause, claim, call, refused, assertion, differences }: NearMiss): string {
   const step = call === undefined ? claim.action?.name : textOf(call);
   switch (cause) {
     case "state":

@@ -12,7 +12,7 @@ import type { Model } from "../../spec/model/model.ts";
 import type { Operation } from "../../spec/state/made.ts";
 import type { Channel } from "../../spec/state/state-variable.ts";
 
-export class IgnoredMessages {
+export class IgnorableMessages {
   /** By slot: the link, once for each variable that its tests get. */
   readonly #links = new Map<number, IgnoringLink[]>();
 

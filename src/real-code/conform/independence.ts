@@ -26,9 +26,9 @@ import { type Instance, messagesFor } from "../../engine/evaluation/instances.ts
 import type { Parts } from "../../engine/step/stepper.ts";
 import type { Operation } from "../../spec/state/made.ts";
 import { type Channel, SENDING } from "../../spec/state/state-variable.ts";
-import type { Claim, Line } from "./claims.ts";
+import type { ClaimingLine, LogClaim } from "./claims.ts";
 import { fits } from "./pattern.ts";
-import type { Watcher } from "./steps.ts";
+import type { SlotWatcher } from "./steps.ts";
 
 export const UNSEEN_MACHINE = -1;
 
@@ -51,18 +51,18 @@ const COUNTING_NETWORKS: readonly unknown[] = ["bag", "fifo", "sent-bag", "sent-
 
 /** A log line that went first (see the file header). `offered`: the messages that matched the line at that time. */
 interface Choice {
-  readonly line: Line;
-  readonly claim: Claim;
+  readonly line: ClaimingLine;
+  readonly claim: LogClaim;
   readonly instance: Instance;
   readonly offered: readonly unknown[];
 }
 
-export class Independence implements Watcher {
+export class Independence implements SlotWatcher {
   /** For each slot and kind of access: the machines that have made that access. */
   readonly #accesses = new Map<number, Map<Access, Set<number>>>();
   readonly #contested = new Set<number>();
   /** Lines that also match a message that is sent later, so they must not be ordered first. */
-  readonly #ambiguous = new Set<Line>();
+  readonly #ambiguous = new Set<ClaimingLine>();
   #sent = new Map<number, unknown[]>();
   #choices: Choice[] = [];
   #knownCount = 0;
@@ -76,7 +76,7 @@ export class Independence implements Watcher {
   }
 
   /** Whether `line`, which has just matched, may go before all other machines' lines without trying other orders. */
-  goesFirst(line: Line, parts: Parts): boolean {
+  goesFirst(line: ClaimingLine, parts: Parts): boolean {
     if (this.#touchesContested || this.#ambiguous.has(line)) return false;
     for (const claim of line.claims)
       for (const instance of claim.instances) {

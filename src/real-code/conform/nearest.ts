@@ -4,29 +4,40 @@ import type { Parts } from "../../engine/step/stepper.ts";
 import type { AssertionFailure } from "../../spec/errors.ts";
 import type { Operation } from "../../spec/state/made.ts";
 import type { Behaviour } from "./behaviours.ts";
-import type { Claim, Line, ShownPart } from "./claims.ts";
-import { type Difference, differences, fits, patternToItf } from "./pattern.ts";
-import { CAUSES, type Mismatch } from "./result.ts";
-import { type Call, rangesOf, type Step, type Steps, sentBy, shownValue } from "./steps.ts";
+import type { ClaimingLine, LogClaim, ShownPart } from "./claims.ts";
+import { differences, fits, type PatternDifference, patternToItf } from "./pattern.ts";
+import { CAUSES, type LogMismatch } from "./result.ts";
+import {
+  type AppliedAction,
+  type MatchedStep,
+  rangesOf,
+  type StepMatcher,
+  sentBy,
+  shownValue,
+} from "./steps.ts";
 
 /** A difference in a slot of the state. `slot` is null for a difference in a message or an argument. */
-export type PartDifference = Difference & { readonly slot: number | null };
+export type PartDifference = PatternDifference & { readonly slot: number | null };
 
-export interface Attempt {
+export interface NearMiss {
   readonly behaviour: Behaviour;
-  readonly claim: Claim;
-  readonly cause: Mismatch["cause"];
+  readonly claim: LogClaim;
+  readonly cause: LogMismatch["cause"];
   readonly differences: readonly PartDifference[];
-  readonly call?: Call;
+  readonly call?: AppliedAction;
   /** How often the call read the state. A guard that fails late counts as closer than a guard that fails early. */
   readonly readCount?: number;
-  readonly step?: Step;
+  readonly step?: MatchedStep;
   readonly refused?: Operation;
   readonly assertion?: AssertionFailure;
 }
 
 /** Returns the attempt whose cause comes last in CAUSES. Ties go to the smallest `distance`, then to the first. */
-export function nearestAttempt(steps: Steps, behaviours: readonly Behaviour[], line: Line): Attempt {
+export function nearestAttempt(
+  steps: StepMatcher,
+  behaviours: readonly Behaviour[],
+  line: ClaimingLine,
+): NearMiss {
   return behaviours
     .flatMap((behaviour) => line.claims.flatMap((claim) => attempts(steps, behaviour, claim)))
     .reduce((best, one) => {
@@ -35,13 +46,13 @@ export function nearestAttempt(steps: Steps, behaviours: readonly Behaviour[], l
     });
 }
 
-function distance({ cause, differences, readCount = 0 }: Attempt): number {
+function distance({ cause, differences, readCount = 0 }: NearMiss): number {
   if (cause === "guard") return -readCount;
   // An empty link is a worse match than any wrong message.
   return cause === "message" && differences.length === 0 ? Number.MAX_SAFE_INTEGER : differences.length;
 }
 
-function attempts(steps: Steps, behaviour: Behaviour, claim: Claim): Attempt[] {
+function attempts(steps: StepMatcher, behaviour: Behaviour, claim: LogClaim): NearMiss[] {
   const base = { behaviour, claim, differences: [] };
   const before = stateDifferences(claim.before, behaviour.parts);
   if (before.length > 0 || claim.action === null) return [{ ...base, cause: "state", differences: before }];
@@ -54,7 +65,7 @@ function attempts(steps: Steps, behaviour: Behaviour, claim: Claim): Attempt[] {
       .map(({ argument }) => outside(claim.argument, argument, "message"));
     return [[], ...others].map((differences) => ({ ...base, cause: "message", differences }));
   }
-  return calls.flatMap((call): Attempt[] => {
+  return calls.flatMap((call): NearMiss[] => {
     let readCount = 0;
     const counter = { reads: () => readCount++, receives: () => {}, operates: () => {} };
     const { moves, refused, assertion } = steps.watched(counter, () => steps.evaluate(call, behaviour.parts));
@@ -84,7 +95,11 @@ function outside(pattern: unknown, value: unknown, name: string): PartDifference
 }
 
 /** Returns the logged arguments that match no member of their range, each with that range. */
-function outOfRange(steps: Steps, parts: Parts, { action, instances, argument }: Claim): PartDifference[] {
+function outOfRange(
+  steps: StepMatcher,
+  parts: Parts,
+  { action, instances, argument }: LogClaim,
+): PartDifference[] {
   const [instance] = instances;
   const ranges =
     instance === undefined

@@ -3,10 +3,10 @@
 import type { Parts } from "../../engine/step/stepper.ts";
 import { EvaluationError } from "../../spec/errors.ts";
 import { type Behaviour, BehaviourSet, byPlausibility } from "./behaviours.ts";
-import type { Line } from "./claims.ts";
+import type { ClaimingLine } from "./claims.ts";
 import { type Independence, UNSEEN_MACHINE } from "./independence.ts";
-import { type Ending, type Head, type Problem, Stop } from "./problem.ts";
-import type { Move } from "./steps.ts";
+import { type Head, type LogSearchEnd, type Problem, Stop } from "./problem.ts";
+import type { StepWithState } from "./steps.ts";
 
 export interface PassLimits {
   /** The maximum number of behaviours in the frontier. */
@@ -24,7 +24,7 @@ const STATES_MAX = 200_000;
 const STATES_PER_LINE = 100;
 
 interface Pass {
-  readonly ending: Ending;
+  readonly ending: LogSearchEnd;
   /** Whether the pass was exhaustive. */
   readonly isExact: boolean;
   /** Whether all lines are explained. */
@@ -32,7 +32,7 @@ interface Pass {
   /** Whether the spec has read a budget that this pass leaves out of state comparisons. If so, the pass is unsound. */
   readonly missesBudget: boolean;
   /** The first error that the spec threw. It is reported only if no other behaviour explains the log. */
-  readonly thrown: { readonly error: EvaluationError; readonly line: Line } | null;
+  readonly thrown: { readonly error: EvaluationError; readonly line: ClaimingLine } | null;
 }
 
 export function runPass(problem: Problem, limits: PassLimits, independence: Independence | null): Pass {
@@ -50,7 +50,7 @@ class RunningPass {
   #frontier: readonly Behaviour[];
   #lineCount = 0;
   #stateCount = 0;
-  #widest: Ending["widest"];
+  #widest: LogSearchEnd["widest"];
 
   #isExact = true;
   #hasEnded = false;
@@ -87,7 +87,7 @@ class RunningPass {
     return this.#problem.steps.budgetsRead.size > this.#budgetCount;
   }
 
-  #followUntilStopped(): Ending {
+  #followUntilStopped(): LogSearchEnd {
     try {
       return this.#endingOf(this.#follow(), null);
     } catch (error) {
@@ -96,7 +96,7 @@ class RunningPass {
     }
   }
 
-  #endingOf(stuck: readonly Behaviour[], stoppedBy: Ending["stoppedBy"]): Ending {
+  #endingOf(stuck: readonly Behaviour[], stoppedBy: LogSearchEnd["stoppedBy"]): LogSearchEnd {
     return {
       stoppedBy,
       stuck,
@@ -177,7 +177,7 @@ class RunningPass {
   /** Extends a behaviour by each of the lines in `heads`, and adds the results to `next`. */
   #takeAny(behaviour: Behaviour, heads: readonly Head[], next: BehaviourSet): void {
     const { onLine, steps } = this.#problem;
-    let taken: (Head & { readonly moves: readonly Move[] })[] = [];
+    let taken: (Head & { readonly moves: readonly StepWithState[] })[] = [];
     for (const { machine, line } of heads) {
       onLine(line);
       const moves = this.#asMachine(machine, () =>
@@ -198,7 +198,7 @@ class RunningPass {
   }
 
   /** Calls spec code. If the spec throws, records the error and returns undefined. */
-  #guarded<T>({ unseenCount, broken }: Behaviour, line: Line, call: () => T): T | undefined {
+  #guarded<T>({ unseenCount, broken }: Behaviour, line: ClaimingLine, call: () => T): T | undefined {
     try {
       return call();
     } catch (error) {
@@ -238,8 +238,8 @@ class RunningPass {
   /** Extends a behaviour by a move (an unseen step if `positions` is unchanged). Returns null if a property throws. */
   #extended(
     behaviour: Behaviour,
-    { step, parts }: Move,
-    line: Line,
+    { step, parts }: StepWithState,
+    line: ClaimingLine,
     positions: Behaviour["positions"],
   ): Behaviour | null {
     const { failureAt } = this.#problem;
@@ -256,7 +256,7 @@ class RunningPass {
     return { start, last, parts, positions, unseenCount: behaviour.unseenCount + Number(isUnseen), broken };
   }
 
-  #add(set: BehaviourSet, behaviour: Behaviour | null, line: Line): void {
+  #add(set: BehaviourSet, behaviour: Behaviour | null, line: ClaimingLine): void {
     const { statesMax } = this.#problem;
     if (behaviour === null || !set.add(behaviour)) return;
     const states = set.all.length;

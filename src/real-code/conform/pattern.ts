@@ -23,7 +23,7 @@ export class Bag {
   }
 }
 
-export interface Difference {
+export interface PatternDifference {
   /** Fields, keys and positions that lead to the value. */
   readonly path: readonly string[];
   readonly logged: Itf;
@@ -79,10 +79,14 @@ export function fits(pattern: unknown, value: unknown): boolean {
 }
 
 /** Returns the innermost values that do not match the pattern; empty if the whole value matches. */
-export function differences(pattern: unknown, value: unknown, path: readonly string[] = []): Difference[] {
+export function differences(
+  pattern: unknown,
+  value: unknown,
+  path: readonly string[] = [],
+): PatternDifference[] {
   if (value === ABSENT) return [{ path, logged: patternToItf(pattern), spec: word("absent") }];
   if (fits(pattern, value)) return [];
-  const whole = (): Difference[] => [
+  const whole = (): PatternDifference[] => [
     { path, logged: patternToItf(pattern), spec: toItf(value instanceof Bag ? value.items : value) },
   ];
   if (Array.isArray(pattern)) {

@@ -4,14 +4,14 @@ import type { Instance } from "../../engine/evaluation/instances.ts";
 import type { Codec } from "../../engine/parts/codec.ts";
 import type { Parts } from "../../engine/step/stepper.ts";
 import type { Behaviour } from "./behaviours.ts";
-import type { Line } from "./claims.ts";
+import type { ClaimingLine } from "./claims.ts";
 import type { FailureFinder } from "./properties.ts";
-import type { Steps } from "./steps.ts";
+import type { StepMatcher } from "./steps.ts";
 
 /** The next line of a machine. */
 export interface Head {
   readonly machine: number;
-  readonly line: Line;
+  readonly line: ClaimingLine;
 }
 
 export interface Log {
@@ -23,7 +23,7 @@ export interface Log {
 export interface Problem {
   readonly log: Log;
   readonly starts: readonly Parts[];
-  readonly steps: Steps;
+  readonly steps: StepMatcher;
   readonly failureAt: FailureFinder;
   readonly codec: Codec;
   readonly unseen: readonly Instance[];
@@ -31,9 +31,9 @@ export interface Problem {
   /** The maximum number of states in one pass. If null, the limit grows with the length of the log. */
   readonly statesMax: number | null;
   /** Called before work on a line. May throw a Stop. */
-  readonly onLine: (line: Line) => void;
+  readonly onLine: (line: ClaimingLine) => void;
   /** Called as soon as a violation is certain, and again after each later log line. */
-  readonly onBroken: (soFar: Ending) => void;
+  readonly onBroken: (soFar: LogSearchEnd) => void;
 }
 
 /** Thrown when the search reaches a limit. */
@@ -45,7 +45,7 @@ export class Stop extends Error {
   }
 }
 
-export interface Ending {
+export interface LogSearchEnd {
   /** Set if a limit ended the search. The other fields then describe the best pass so far, and prove no mismatch. */
   readonly stoppedBy: Stop["by"] | null;
   readonly lineCount: number;
@@ -57,5 +57,5 @@ export interface Ending {
   readonly isCut: boolean;
   /** A violation found in the interleavings that were tried. It is uncertain: an untried interleaving may avoid it. */
   readonly suspected?: Behaviour["broken"];
-  readonly widest: { readonly states: number; readonly line: Line | null };
+  readonly widest: { readonly states: number; readonly line: ClaimingLine | null };
 }

@@ -20,9 +20,9 @@ import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import { withStep } from "../../spec/model/sees.ts";
 import { stutteringRule } from "../../spec/model/stuttering.ts";
 import { isSame } from "./equality.ts";
-import type { Step, Steps } from "./steps.ts";
+import type { MatchedStep, StepMatcher } from "./steps.ts";
 
-export interface Failure {
+export interface PropertyFailure {
   readonly property: PropertyDefinition;
   /** The values of the parameters, such as `(n1, n2)`; empty if there are none. */
   readonly instance: string;
@@ -39,13 +39,13 @@ interface Question {
 
 export type FailureFinder = ReturnType<typeof failureFinder>;
 
-export function failureFinder(properties: readonly PropertyDefinition[], steps: Steps, codec: Codec) {
+export function failureFinder(properties: readonly PropertyDefinition[], steps: StepMatcher, codec: Codec) {
   const questions = properties.flatMap((property) =>
     productOf(property.bindings).map((bound): Question => ({ property, bound, held: null })),
   );
 
   /** Returns the first property that a step or its next state violates, or null. `step` is null for initial states. */
-  return (from: Parts, step: Step | null, to: Parts): Failure | null => {
+  return (from: Parts, step: MatchedStep | null, to: Parts): PropertyFailure | null => {
     const [before, after] = [steps.propertyReader(from), steps.propertyReader(to)];
     const isChange =
       step?.operations.some(({ kind, slot }) =>
@@ -69,7 +69,7 @@ export function failureFinder(properties: readonly PropertyDefinition[], steps: 
   };
 }
 
-function evaluate(question: Question, before: PartAt, after: PartAt): Failure | null {
+function evaluate(question: Question, before: PartAt, after: PartAt): PropertyFailure | null {
   const { property, bound } = question;
   const recorder = new Recorder();
   const answer = ask({ kind: property.kind, of: property }, bound, before, after, recorder);

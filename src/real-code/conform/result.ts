@@ -8,7 +8,7 @@ export interface LogPlace {
 }
 
 /** A condition in the spec's source, and its value. */
-export interface Condition {
+export interface EvaluatedCondition {
   readonly text: string;
   readonly value: boolean;
   /** Whether this value makes the enclosing function return no outcome, as a failed guard does. */
@@ -38,7 +38,7 @@ export interface WrongValue extends SpecValue {
 /** The reasons why a step can fail to match a line, in the order in which they are tested. */
 export const CAUSES = ["state", "argument", "message", "guard", "refused", "assertion", "result"] as const;
 
-export interface Mismatch extends LogPlace {
+export interface LogMismatch extends LogPlace {
   readonly event: string;
   readonly text: string;
   readonly cause: (typeof CAUSES)[number];
@@ -48,7 +48,7 @@ export interface Mismatch extends LogPlace {
   readonly location: Place | null;
   readonly differences: readonly WrongValue[];
   /** `conditions`: the last conditions that the closest step evaluated. `reads`: the values that this step read. */
-  readonly conditions: readonly Condition[];
+  readonly conditions: readonly EvaluatedCondition[];
   readonly reads: readonly SpecValue[];
   /** The steps without a log line that were assumed to happen just before this line. */
   readonly assumed: readonly string[];
@@ -82,7 +82,7 @@ export interface LogResult {
   readonly frontier: number;
   readonly widest: { readonly states: number; readonly at: LogPlace | null };
   /** One mismatch per stuck machine, the likeliest culprit first. If the verdict is "stopped", they are unproven. */
-  readonly mismatches: readonly Mismatch[];
+  readonly mismatches: readonly LogMismatch[];
   readonly violation: BrokenProperty | null;
   /** The number of steps of each action in the behaviour that explains the lines. */
   readonly taken: Readonly<Record<string, { readonly logged: number; readonly unseen: number }>>;

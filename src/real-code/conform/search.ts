@@ -12,7 +12,7 @@
 
 import { Independence } from "./independence.ts";
 import { type PassLimits, runPass } from "./pass.ts";
-import type { Ending, Problem } from "./problem.ts";
+import type { LogSearchEnd, Problem } from "./problem.ts";
 
 const ALL = Number.POSITIVE_INFINITY;
 
@@ -23,13 +23,14 @@ const PASSES: readonly PassLimits[] = [
   { width: ALL, enough: ALL, hopeless: ALL, orders: "all" },
 ];
 
-export function search(problem: Problem): Ending {
+export function search(problem: Problem): LogSearchEnd {
   const passes = PASSES.filter(({ orders }) => orders !== "different" || problem.log.machineCount > 1);
-  let farthest: Ending | null = null;
+  let farthest: LogSearchEnd | null = null;
   for (const limits of passes) {
     const { ending, isProof } = settledPass(problem, limits);
     if (isProof) return ending;
-    const better: Ending = farthest === null || ending.lineCount > farthest.lineCount ? ending : farthest;
+    const better: LogSearchEnd =
+      farthest === null || ending.lineCount > farthest.lineCount ? ending : farthest;
     farthest = { ...better, stoppedBy: ending.stoppedBy, widest: ending.widest };
     if (ending.stoppedBy === "seconds") break;
   }
@@ -40,7 +41,7 @@ export function search(problem: Problem): Ending {
  * Runs a pass, and repeats it while it relied on a wrong assumption: that two machines do not interfere
  * (independence.ts), or that the spec does not read a budget (`missesBudget`). `isProof`: the verdict is final.
  */
-function settledPass(problem: Problem, limits: PassLimits): { ending: Ending; isProof: boolean } {
+function settledPass(problem: Problem, limits: PassLimits): { ending: LogSearchEnd; isProof: boolean } {
   const independence = limits.orders === "different" ? new Independence() : null;
   for (;;) {
     const pass = runPass(problem, limits, independence);

@@ -21,39 +21,39 @@ import {
   type StateVariable,
 } from "../../spec/state/state-variable.ts";
 import { Unordered } from "../../spec/values/unordered.ts";
-import type { Claim, Fields, ShownPart } from "./claims.ts";
-import { IgnoredMessages } from "./ignored-messages.ts";
+import type { Fields, LogClaim, ShownPart } from "./claims.ts";
+import { IgnorableMessages } from "./ignored-messages.ts";
 import { Bag, fits } from "./pattern.ts";
 import { checkWritten } from "./written-values.ts";
 
 /** An action with all its arguments, or with its message. */
-export interface Call {
+export interface AppliedAction {
   readonly instance: Instance;
   readonly argument: unknown;
   /** Operations that remove the ignored messages that are queued ahead of the received message. */
   readonly skips?: readonly Operation[];
 }
 
-export interface Step extends Call {
+export interface MatchedStep extends AppliedAction {
   readonly fault: FaultKind | null;
   readonly operations: readonly Operation[];
 }
 
 /** A step and its next state. `step` is null if the line only shows a state. */
-export interface Move {
-  readonly step: Step | null;
+export interface StepWithState {
+  readonly step: MatchedStep | null;
   readonly parts: Parts;
 }
 
-export interface CallResult {
-  readonly moves: readonly (Move & { readonly step: Step })[];
+export interface AppliedActionResult {
+  readonly moves: readonly (StepWithState & { readonly step: MatchedStep })[];
   /** An operation that disabled an outcome because it was not possible; null if there was none. */
   readonly refused: Operation | null;
   readonly assertion: AssertionFailure | null;
 }
 
 /** Observes the slots that steps access. */
-export interface Watcher {
+export interface SlotWatcher {
   reads(slot: number): void;
   /** Called when the messages of a link are offered to an action. */
   receives(slot: number): void;
@@ -64,18 +64,18 @@ export interface Watcher {
 /** Calls spec code. Returns undefined if it throws, so that other steps can still be tried. */
 export type Guard = <T>(call: () => T) => T | undefined;
 
-export class Steps {
+export class StepMatcher {
   /** The budgets that the spec has read with `s.left`. Only these budgets count when states are compared. */
   readonly budgetsRead = new Set<StateVariable>();
   readonly #codec: Codec;
-  readonly #ignored: IgnoredMessages;
-  #watcher: Watcher | null = null;
+  readonly #ignored: IgnorableMessages;
+  #watcher: SlotWatcher | null = null;
   readonly #budgetAt: (StateVariable | undefined)[];
 
   constructor(model: Model) {
     const { variables, slotCount } = model;
     this.#codec = new Codec(model.idSets);
-    this.#ignored = new IgnoredMessages(model);
+    this.#ignored = new IgnorableMessages(model);
     this.#budgetAt = Array.from({ length: slotCount });
     for (const variable of variables)
       if (variable.role === "budget") this.#budgetAt[variable.firstSlot] = variable;
@@ -88,7 +88,7 @@ export class Steps {
   }
 
   /** Calls a function, and reports all slot accesses during the call to `watcher`. */
-  watched<T>(watcher: Watcher | null, body: () => T): T {
+  watched<T>(watcher: SlotWatcher | null, body: () => T): T {
     this.#watcher = watcher;
     try {
       return body();
@@ -113,7 +113,7 @@ export class Steps {
   }
 
   /** Returns all moves from a state that make a claim true. */
-  claimed(claim: Claim, parts: Parts, guard: Guard): Move[] {
+  claimed(claim: LogClaim, parts: Parts, guard: Guard): StepWithState[] {
     if (this.#watcher !== null)
       for (const { slot } of [...claim.before, ...claim.after]) this.#watcher.reads(slot);
     if (!shows(claim.before, parts)) return [];
@@ -129,15 +129,20 @@ export class Steps {
     parts: Parts,
     guard: Guard,
     pattern: unknown = {},
-  ): CallResult["moves"] {
+  ): AppliedActionResult["moves"] {
     return instances
       .flatMap((instance) => guard(() => this.calls([instance], parts, pattern)) ?? [])
       .flatMap((call) => guard(() => this.evaluate(call, parts).moves) ?? []);
   }
 
   /** Returns the calls whose message or arguments match `pattern`. Tries at most `membersMax` values per range. */
-  calls(instances: readonly Instance[], parts: Parts, pattern: unknown = {}, membersMax = Infinity): Call[] {
-    const calls: Call[] = [];
+  calls(
+    instances: readonly Instance[],
+    parts: Parts,
+    pattern: unknown = {},
+    membersMax = Infinity,
+  ): AppliedAction[] {
+    const calls: AppliedAction[] = [];
     const reader = this.reader(parts);
     for (const instance of instances) {
       const { receive, computed } = instance.action;
@@ -152,11 +157,14 @@ export class Steps {
     return calls;
   }
 
-  #deliveries(instance: Instance, parts: Parts): Call[] {
+  #deliveries(instance: Instance, parts: Parts): AppliedAction[] {
     const { slot } = instance;
     const link = parts[slot];
     this.#watcher?.receives(slot);
-    const calls: Call[] = messagesFor(instance, () => link).map((argument) => ({ instance, argument }));
+    const calls: AppliedAction[] = messagesFor(instance, () => link).map((argument) => ({
+      instance,
+      argument,
+    }));
     const skips = this.#ignored.skips(slot, link, this.reader(parts));
     for (let count = 1; count <= skips.length; count++) {
       // Skipping ignored messages looks past the head of the queue, so report a read of the whole link.
@@ -168,12 +176,12 @@ export class Steps {
   }
 
   /** Evaluates a call. A failed assertion disables the step; any other error is a spec error and is thrown. */
-  evaluate(call: Call, from: Parts): CallResult {
+  evaluate(call: AppliedAction, from: Parts): AppliedActionResult {
     const { instance, argument } = call;
     const { outcomes, error } = evaluateAction(alone(call), argument, this.reader(from));
     if (error instanceof AssertionFailure) return { moves: [], refused: null, assertion: error };
     if (error !== null) throw threw(actionText(instance, argument), error);
-    const moves: CallResult["moves"][number][] = [];
+    const moves: AppliedActionResult["moves"][number][] = [];
     let refused: Operation | null = null;
     for (const { operations: made, fault } of outcomes) {
       const own = this.#ignored.withoutFaults(made, this.reader(from));
@@ -203,7 +211,7 @@ export function applyAll(operations: readonly Operation[], parts: unknown[]): Op
 }
 
 /** Returns a copy of the call's instance whose computed parameters are fixed to the call's arguments. */
-export function alone({ instance, argument }: Call): Instance {
+export function alone({ instance, argument }: AppliedAction): Instance {
   if (instance.action.computed.length === 0) return instance;
   return { ...instance, action: { ...instance.action, computed: [] }, bound: argument as Instance["bound"] };
 }
@@ -244,7 +252,7 @@ function threw(action: string, error: Error): EvaluationError {
   return new EvaluationError("action", `action ${action} threw: ${error.message}`, error);
 }
 
-export function sentBy({ operations }: Step): Bag {
+export function sentBy({ operations }: MatchedStep): Bag {
   return new Bag(operations.filter(({ code }) => SENDING.has(code)).map(({ operand }) => operand));
 }
 

@@ -6,7 +6,7 @@
 import type { ActionDefinition } from "../../spec/model/definitions.ts";
 import { allOf } from "../../spec/state/outcomes.ts";
 import { isId, nameOfId } from "../../spec/values/ids.ts";
-import type { Step } from "./node-graph.ts";
+import type { LibraryStep } from "./node-graph.ts";
 
 const OFF_PATH = new Error("the command is not on the path");
 
@@ -28,7 +28,7 @@ export class Confinement {
   }
 
   /** `follow` takes the path, and returns its steps. */
-  record(follow: () => readonly Step[]): this {
+  record(follow: () => readonly LibraryStep[]): this {
     this.#isRecording = true;
     try {
       this.#steps = new Set(follow().map(({ from, command }) => `${from!.id} ${command}`));

@@ -4,7 +4,7 @@
  */
 import { CheckpointError } from "../../search/checkpoint/checkpoint.ts";
 import { RuleError } from "../../spec/errors.ts";
-import { historyOf, type NodeGraph, type Step } from "./node-graph.ts";
+import { historyOf, type LibraryGraph, type LibraryStep } from "./node-graph.ts";
 
 /** The number of further steps after each pair of steps. Omitted state may show only later. */
 const FURTHER_STEPS = 8;
@@ -16,7 +16,7 @@ const REPEATS = 32;
  * command that the search gave there.
  */
 export function auditDigests(
-  graph: NodeGraph,
+  graph: LibraryGraph,
   claim: (count: number) => number,
   mustStop: () => boolean,
 ): boolean {
@@ -33,7 +33,10 @@ export function auditDigests(
       // Without digests only determinism is in doubt, and the longest histories contain all others.
       if (!graph.hasDigests && state.next.size > 0) continue;
       const paths = stepsFrom.get(state)!.flatMap((next) => {
-        const path: Step[] = [...history, ...Array<Step>(next === into ? REPEATS : 1).fill(next)];
+        const path: LibraryStep[] = [
+          ...history,
+          ...Array<LibraryStep>(next === into ? REPEATS : 1).fill(next),
+        ];
         for (let more = 0; more < FURTHER_STEPS; more++) {
           const choices = stepsFrom.get(path.at(-1)!.to)!;
           if (choices.length > 0) path.push(choices[(Math.imul(++turn, 0x9e3779b1) >>> 8) % choices.length]);
@@ -46,7 +49,7 @@ export function auditDigests(
 }
 
 /** Repeats the steps of a trace, each node in a new process. */
-export function expectSteps(graph: NodeGraph, steps: readonly Step[]): void {
+export function expectSteps(graph: LibraryGraph, steps: readonly LibraryStep[]): void {
   for (const reset of graph.resets) {
     const own = steps.filter(({ to }) => to.node === reset.to.node);
     // A node's steps have gaps after `m.startAfter`, and where a fault has restored an older disk.
@@ -59,7 +62,7 @@ export function expectSteps(graph: NodeGraph, steps: readonly Step[]): void {
 }
 
 /** Repeats every step of a checkpoint. Nothing else can show that the library is still the same. */
-export function expectSameLibrary(graph: NodeGraph): void {
+export function expectSameLibrary(graph: LibraryGraph): void {
   try {
     graph.readShared();
     for (const { reachedBy } of graph.states.values())

@@ -1,6 +1,6 @@
 /**
  * Implements `m.implementation`. A node's value in the state is the driver's view, plus a hidden field that names the
- * node's state in the NodeGraph. A step reads only that node and one message, so the engine memoizes it like any other.
+ * node's state in the LibraryGraph. A step reads only that node and one message, so the engine memoizes it like any other.
  *
  * Start here to read `src/real-code`, which connects real code to a spec: a library's steps (driver/), a trace on a library
  * (replay/), logs (conform/) and tests from traces (trace-tests/). This folder may not know the gate or the commands.
@@ -35,14 +35,14 @@ import { auditDigests, expectSameLibrary, expectSteps } from "./digest-audit.ts"
 import { connectInProcess } from "./in-process.ts";
 import { notesOfListedNames } from "./listed-names.ts";
 import { LiveNodes } from "./live/live-nodes.ts";
-import { CRASHED, NodeGraph, prepareShared, type Step } from "./node-graph.ts";
+import { CRASHED, LibraryGraph, type LibraryStep, prepareShared } from "./node-graph.ts";
 import { startDriver } from "./process.ts";
 import { type Connection, Driver } from "./protocol.ts";
 import { refusalOf } from "./refusal.ts";
 import { stateValue } from "./state-values.ts";
 import { startTrial } from "./trial.ts";
 import { type NodeValue, nodeValue, viewOf, visibleFieldsOf } from "./views.ts";
-import { type AnyWatchOptions, declareWatch, type Watch, watchEvent } from "./watch.ts";
+import { type AnyWatchOptions, declareWatch, type WatchHistory, watchEvent } from "./watch.ts";
 
 type Options = ImplementationOptions<Id, object, object>;
 
@@ -125,7 +125,7 @@ export function driverHello(options: DriverOptions, nodes: number): DriverHello 
 }
 
 /** The initial state and the restart faults set only the node's variable, so these steps may do nothing else. */
-function silent(step: Step, what: string): Step {
+function silent(step: LibraryStep, what: string): LibraryStep {
   if (step.result.sent.length + step.result.outputs.length === 0) return step;
   throw new RuleError(
     `the driver's answer to ${what} has messages or outputs; give the node another input for that work, such as "start" in a Raft driver`,
@@ -134,7 +134,7 @@ function silent(step: Step, what: string): Step {
 
 function aboutLibrary(
   { library }: Driver,
-  { hasDigests }: NodeGraph,
+  { hasDigests }: LibraryGraph,
   options: Options,
 ): DriverHooks["about"] {
   return {
@@ -153,14 +153,14 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
   const location = callSite()!;
   const { file } = location;
   const driver = new Driver(connect(options, nodes.size, file), nodes.size);
-  const graph = new NodeGraph(driver, nodes.size, options.members);
+  const graph = new LibraryGraph(driver, nodes.size, options.members);
   let live: LiveNodes | null = null;
-  let steps: NodeGraph | LiveNodes = graph;
+  let steps: LibraryGraph | LiveNodes = graph;
   /** The step that produced each node value. It lets a trace be repeated with its own commands. */
-  const stepOf = new WeakMap<object, Step>();
+  const stepOf = new WeakMap<object, LibraryStep>();
 
   // A crash is a state and not an error, because a budget may still disable the step. The node keeps its last view.
-  const nodeAfter = (step: Step, before = {}): NodeValue => {
+  const nodeAfter = (step: LibraryStep, before = {}): NodeValue => {
     const { crashed, view } = step.result;
     const fields = crashed === null ? (stateValue(view) as object) : value({ ...before, crashed });
     const made = nodeValue(fields, step.to.id);
@@ -178,7 +178,7 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
   const initial = (i: Id): NodeValue => nodeAfter(silent(graph.resets[members.indexOf(i)], "reset"));
   const variable = m.perNode(name, nodes, initial, { persistent: restart });
 
-  let watch: Watch | null = null;
+  let watch: WatchHistory | null = null;
 
   const take = (s: State, node: Id, command: string, received: LibraryMessage | null = null): State => {
     const old = s.get(variable, node);

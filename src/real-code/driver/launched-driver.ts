@@ -6,8 +6,8 @@
 import type { MessagePort } from "node:worker_threads";
 import { specScope } from "../../base/spec-scope.ts";
 import { driverWaitBegins, driverWaitEnds } from "../../search/spec-calls.ts";
-import type { Launch, LauncherReply, Task } from "./launcher.ts";
-import type { Setup } from "./process-thread.ts";
+import type { Launch, LauncherReply, LauncherRequest } from "./launcher.ts";
+import type { ProcessThreadSetup } from "./process-thread.ts";
 import { commandName, DriverEnded } from "./protocol.ts";
 
 export interface DriverCommand extends Launch {
@@ -31,14 +31,20 @@ export class LaunchedDriver {
     const { port1, port2: port } = new MessageChannel();
     // A timer cannot wait much longer than a million seconds.
     const launch = { command, directory, seconds: Math.min(seconds, 1e6) };
-    const workerData: Setup = { scratch, launch, port, replied: this.#replied, wait: this.#wait };
+    const workerData: ProcessThreadSetup = {
+      scratch,
+      launch,
+      port,
+      replied: this.#replied,
+      wait: this.#wait,
+    };
     new Worker(new URL("./process-thread.js", import.meta.url), { workerData, transferList: [port] }).unref();
     this.#command = command;
     this.#port = port1;
   }
 
   /** Starts the process if there is none. */
-  request(task: Task): LauncherReply {
+  request(task: LauncherRequest): LauncherReply {
     this.#replied[0] = 0;
     this.#port.postMessage(task);
     driverWaitBegins();

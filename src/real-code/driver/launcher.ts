@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { newScratchDirectory, removeTree, removeTreeLater } from "../../base/files/scratch.ts";
 import { jsonLines, readLines } from "./lines.ts";
 import { openEnd } from "./live/pipe-end.ts";
-import type { PipePaths } from "./live/pipes.ts";
+import type { PipeFiles } from "./live/pipes.ts";
 import { shellCommandOf } from "./serve/module-command.ts";
 import { strayLineFailure } from "./stray-line.ts";
 import { killTree, spawnOnWindows } from "./windows-processes.ts";
@@ -23,18 +23,18 @@ export interface Launch {
   readonly seconds: number;
 }
 
-export type Task =
+export type LauncherRequest =
   | { readonly do: "ask"; readonly commands: readonly string[] }
   /** Makes two named pipes, and starts no driver. The reply's lines are their paths. */
   | { readonly do: "make pipes" }
   /** Starts the driver on these pipes. dscheck must have opened its ends, or the driver would find them closed. */
-  | { readonly do: "start"; readonly pipes: PipePaths }
+  | { readonly do: "start"; readonly pipes: PipeFiles }
   /** Replies at once, or when the driver has ended. */
   | { readonly do: "report" | "await end" }
   /** Kills a driver that has not answered on its pipe in time. There is no reply. */
   | { readonly do: "time out" };
 
-export type Request = Launch & Task;
+export type Request = Launch & LauncherRequest;
 
 export interface LauncherReply {
   readonly lines: readonly string[];
@@ -69,7 +69,7 @@ function makePipes(): string[] {
 }
 
 /** Opens the driver's ends of its pipes, and removes their names. */
-function openDriverEnds([input, output]: PipePaths): number[] {
+function openDriverEnds([input, output]: PipeFiles): number[] {
   const ends = [openEnd(input, "r"), openEnd(output, "w")];
   for (const path of [input, output]) removeTree(path);
   return ends;
@@ -121,7 +121,7 @@ class WatchedDriver {
     running.add(this);
   }
 
-  handle(task: Task): void {
+  handle(task: LauncherRequest): void {
     if (task.do === "time out") return this.#timeOut();
     this.#wanted = task.do === "ask" ? task.commands.length : 1;
     if (this.#failure !== null || task.do === "start" || task.do === "report") return this.#reply();

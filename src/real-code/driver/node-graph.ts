@@ -14,15 +14,15 @@ import { specScope } from "../../base/spec-scope.ts";
 import { checkpointStore, DRIVER_STEPS } from "../../search/checkpoint/file-names.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { FirstMembers } from "../../spec/model/implementation.ts";
-import { canonical, commandName, Driver, differenceOf, isReset, type Result } from "./protocol.ts";
+import { canonical, commandName, Driver, type DriverReply, differenceOf, isReset } from "./protocol.ts";
 
-export interface Step {
+export interface LibraryStep {
   /** Null for the `reset` that creates a node. */
   readonly from: NodeState | null;
   readonly command: string;
   /** The driver's answer, as text and parsed. */
   readonly line: string;
-  readonly result: Result;
+  readonly result: DriverReply;
   readonly to: NodeState;
 }
 
@@ -32,9 +32,9 @@ export interface NodeState {
   /** The `reset` with other members that began the node's history, if any. A digest need not include its fields. */
   readonly origin?: string | undefined;
   /** The first step in `reachedBy` ends the history that rebuilds this state. */
-  readonly reachedBy: Step[];
+  readonly reachedBy: LibraryStep[];
   /** By command. */
-  readonly next: Map<string, Step>;
+  readonly next: Map<string, LibraryStep>;
 }
 
 /** Starts the id of a state in which the library has crashed. */
@@ -51,8 +51,8 @@ interface OwnProcess {
   last: { readonly from: NodeState; readonly command: string } | null;
 }
 
-export function historyOf(state: NodeState | null): Step[] {
-  const steps: Step[] = [];
+export function historyOf(state: NodeState | null): LibraryStep[] {
+  const steps: LibraryStep[] = [];
   for (let at = state; at !== null; at = at.reachedBy[0].from) steps.push(at.reachedBy[0]);
   return steps.reverse();
 }
@@ -63,15 +63,15 @@ function openForSpec(file: string): number {
   return descriptor;
 }
 
-export class NodeGraph {
+export class LibraryGraph {
   /** In the order of the shared file, after the initial states. */
   readonly states = new Map<string, NodeState>();
   /** The step that creates each node. */
-  readonly resets: readonly Step[];
+  readonly resets: readonly LibraryStep[];
   readonly driver: Driver;
   #hasDigests = true;
   /** Collects the steps during `stepsDuring`. */
-  #recorded: Step[] | null = null;
+  #recorded: LibraryStep[] | null = null;
   /** Set while a guided search runs. */
   confinement: { expect(id: string, command: string): void } | null = null;
   readonly #own = new Map<number, OwnProcess>();
@@ -92,7 +92,7 @@ export class NodeGraph {
   }
 
   /** Returns the steps that `run` takes, including known ones. */
-  stepsDuring(run: () => void): Step[] {
+  stepsDuring(run: () => void): LibraryStep[] {
     this.#recorded = [];
     try {
       run();
@@ -108,15 +108,15 @@ export class NodeGraph {
   }
 
   /** Returns the step that a command takes from a state. Asks the driver only if no worker has asked before. */
-  step(id: string, command: string): Step {
+  step(id: string, command: string): LibraryStep {
     this.confinement?.expect(id, command);
     const step = this.#knownOrAsked(id, command);
     this.#recorded?.push(step);
     return step;
   }
 
-  #knownOrAsked(id: string, command: string): Step {
-    const known = (): Step | undefined => this.states.get(id)?.next.get(command);
+  #knownOrAsked(id: string, command: string): LibraryStep {
+    const known = (): LibraryStep | undefined => this.states.get(id)?.next.get(command);
     if (known() === undefined) this.readShared();
     const from = this.#stateOf(id);
     if (known() !== undefined) return known()!;
@@ -150,7 +150,7 @@ export class NodeGraph {
   }
 
   /** Repeats paths, each starting with a reset, and then sends `more`. Returns the answers to `more`. */
-  play(steps: readonly Step[], more: readonly string[] = [], driver = this.driver): readonly string[] {
+  play(steps: readonly LibraryStep[], more: readonly string[] = [], driver = this.driver): readonly string[] {
     const lines = driver.connection.ask([...steps.map(({ command }) => command), ...more]);
     for (const [at, step] of steps.entries()) {
       if (lines[at] === step.line) continue;
@@ -181,7 +181,7 @@ export class NodeGraph {
     return this.#own.get(node) ?? null;
   }
 
-  #add(from: NodeState | null, command: string, line: string, node = from!.node): Step {
+  #add(from: NodeState | null, command: string, line: string, node = from!.node): LibraryStep {
     const result = this.driver.result(command, line);
     if (from === null && result.crashed !== null)
       throw new RuleError(`the library crashed at reset: ${result.crashed}`);
@@ -200,7 +200,7 @@ export class NodeGraph {
   }
 
   /** Explains why the last step of `path` got another answer than the recorded one. */
-  #unrepeatable(path: readonly Step[], difference: string): RuleError {
+  #unrepeatable(path: readonly LibraryStep[], difference: string): RuleError {
     const last = path.at(-1)!;
     const first = [...historyOf(last.from), last];
     if (first.length === path.length && first.every((step, at) => step === path[at]))
@@ -212,12 +212,12 @@ export class NodeGraph {
   }
 }
 
-function commandsText(steps: readonly Step[]): string {
+function commandsText(steps: readonly LibraryStep[]): string {
   return steps.map(({ command }) => commandName(command)).join(", ");
 }
 
 /** Returns the error for a history whose last command got two different answers. */
-export function notDeterministic(history: readonly Step[], difference: string): RuleError {
+export function notDeterministic(history: readonly LibraryStep[], difference: string): RuleError {
   return new RuleError(
     `the driver is not deterministic: node ${history[0].to.node} got the commands [${commandsText(history)}] twice, and the last answer differed (${difference}); fix the library's clock, random numbers and iteration order, make reset forget everything, and leave memory addresses out of the digest`,
   );

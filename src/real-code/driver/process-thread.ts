@@ -8,13 +8,13 @@ import { setTimeout } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { type MessagePort, workerData } from "node:worker_threads";
 import { messageOf } from "../../spec/errors.ts";
-import type { Launch, LauncherReply, Request, Task } from "./launcher.ts";
+import type { Launch, LauncherReply, LauncherRequest, Request } from "./launcher.ts";
 
-export interface Setup {
+export interface ProcessThreadSetup {
   /** A temporary directory. The threads that have the same one share a launcher. */
   readonly scratch: string;
   readonly launch: Launch;
-  /** Receives a Task, or null to end the current driver process. */
+  /** Receives a LauncherRequest, or null to end the current driver process. */
   readonly port: MessagePort;
   readonly replied: Int32Array;
   /** The number of the answer that the other thread awaits on a named pipe; 0 if it awaits none. */
@@ -23,7 +23,7 @@ export interface Setup {
 
 const WATCH_MS = 250;
 
-const { scratch, launch, port, replied, wait } = workerData as Setup;
+const { scratch, launch, port, replied, wait } = workerData as ProcessThreadSetup;
 const address = join(process.platform === "win32" ? "\\\\?\\pipe" : "", scratch, "drivers");
 let current: { readonly socket: Socket; readonly replies: AsyncIterator<string> } | null = null;
 
@@ -48,7 +48,7 @@ async function connected(attempt = 0): Promise<NonNullable<typeof current>> {
   }
 }
 
-function send(task: Task): void {
+function send(task: LauncherRequest): void {
   current?.socket.write(`${JSON.stringify({ ...launch, ...task } satisfies Request)}\n`);
 }
 
@@ -61,7 +61,7 @@ setInterval(() => {
   if (number !== 0 && watched.ms >= launch.seconds * 1000) send({ do: "time out" });
 }, WATCH_MS);
 
-port.on("message", async (task: Task | null) => {
+port.on("message", async (task: LauncherRequest | null) => {
   if (task === null) {
     current?.socket.destroy();
     current = null;

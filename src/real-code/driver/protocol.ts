@@ -13,7 +13,7 @@ export type JsonObject = { readonly [field: string]: unknown };
 export type SentMessage = JsonObject & { readonly to: number; readonly type: string };
 
 /** A driver's answer to any command except `hello`. If the library has crashed, the other fields are empty. */
-export interface Result {
+export interface DriverReply {
   readonly crashed: string | null;
   readonly view: JsonObject;
   readonly digest: string | null;
@@ -68,7 +68,7 @@ export function canonical(value: unknown): string {
 }
 
 /** Describes the first field in which two results differ; null if they are equal. */
-export function differenceOf(one: Result, other: Result): string | null {
+export function differenceOf(one: DriverReply, other: DriverReply): string | null {
   // The text of a crash may have memory addresses.
   if (one.crashed !== null && other.crashed !== null) return null;
   for (const field of ["crashed", "view", "sent", "outputs", "digest"] as const) {
@@ -137,7 +137,7 @@ export class Driver {
   }
 
   /** Tests with `look` that the node had finished its work when it answered. `pauses` gives it time to continue. */
-  expectFinished(command: string, result: Result, pauses: boolean): void {
+  expectFinished(command: string, result: DriverReply, pauses: boolean): void {
     if (result.crashed !== null) return;
     if (pauses) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, PAUSE_MS);
     const looked = this.result(LOOK, this.connection.ask([LOOK])[0]);
@@ -149,7 +149,7 @@ export class Driver {
   }
 
   /** Validates the answer to a command. */
-  result(command: string, line: string): Result {
+  result(command: string, line: string): DriverReply {
     const answer = this.#parsed(command, line);
     const { crashed, view, digest = null, assumed } = answer;
     const claims = assumed ?? [];

@@ -4,7 +4,7 @@ import type { StateView } from "../../spec/state/state.ts";
 import type { Network } from "../../spec/state/variables.ts";
 import { type Id, nameOfId } from "../../spec/values/ids.ts";
 import { HIDDEN } from "../../spec/values/value.ts";
-import { CRASHED, type Step } from "./node-graph.ts";
+import { CRASHED, type LibraryStep } from "./node-graph.ts";
 import { commandName, type Driver } from "./protocol.ts";
 import { stateValue } from "./state-values.ts";
 import { type NodeValue, visibleFieldsOf } from "./views.ts";
@@ -27,7 +27,7 @@ export interface TrialSetup {
   readonly members: readonly Id[];
   readonly network: Network<LibraryMessage>;
   readonly valueAt: (node: Id) => NodeValue;
-  readonly step: (id: string, command: string) => Step;
+  readonly step: (id: string, command: string) => LibraryStep;
 }
 
 export function startTrial(s: StateView, setup: TrialSetup): Trial<Id, object> {

@@ -21,7 +21,7 @@ type Event = Omit<Step, "sent" | "outputs"> & {
   readonly sent: List<LibraryMessage>;
   readonly outputs: List<object>;
 };
-export type Watch = History<WatchedValues, Event>;
+export type WatchHistory = History<WatchedValues, Event>;
 export type AnyWatchOptions = WatchOptions<Step, string, unknown>;
 
 export function watchEvent(
@@ -44,7 +44,7 @@ export function watchEvent(
   };
 }
 
-export function declareWatch(m: Model, options: AnyWatchOptions): Watch {
+export function declareWatch(m: Model, options: AnyWatchOptions): WatchHistory {
   checkOptions("watch()", options, ["rules", "memory", "step"]);
   const rules = Object.keys(options?.rules ?? {});
   if (rules.length === 0 || typeof options.step !== "function")

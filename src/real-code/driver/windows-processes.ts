@@ -6,22 +6,22 @@ import { type ChildProcess, type SpawnOptions, spawn, spawnSync } from "node:chi
 import { lstatSync } from "node:fs";
 import { win32 } from "node:path";
 
-export interface Place {
+export interface SpawnSettings {
   readonly cwd: string;
   readonly env: NodeJS.ProcessEnv;
 }
 
 /** The arguments of `spawn`. */
-export type Start = readonly [program: string, words: readonly string[], options: SpawnOptions];
+export type SpawnArguments = readonly [program: string, words: readonly string[], options: SpawnOptions];
 
 const KILL_SECONDS_MAX = 10;
 
-export function spawnOnWindows(command: string, place: Place): ChildProcess {
+export function spawnOnWindows(command: string, place: SpawnSettings): ChildProcess {
   return spawn(...windowsStart(command, place));
 }
 
 /** Decides how to start a command that is written for cmd.exe. `exists` is for tests. */
-export function windowsStart(command: string, place: Place, exists = isFile): Start {
+export function windowsStart(command: string, place: SpawnSettings, exists = isFile): SpawnArguments {
   const options = {
     cwd: place.cwd,
     // The protocol uses UTF-8, but Python would read and write pipes in the system's code page.
@@ -39,7 +39,7 @@ export function windowsStart(command: string, place: Place, exists = isFile): St
 }
 
 /** Returns the files that a program's name may stand for, in the order in which cmd.exe tries them. */
-function candidates(name: string, { cwd, env }: Place): string[] {
+function candidates(name: string, { cwd, env }: SpawnSettings): string[] {
   const listIn = (variable: string): string[] | undefined =>
     Object.entries(env)
       .find(([key]) => key.toUpperCase() === variable)?.[1]

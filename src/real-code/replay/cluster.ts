@@ -7,13 +7,13 @@ import {
   commandName,
   Driver,
   DriverEnded,
+  type DriverReply,
   type JsonObject,
-  type Result,
   type SentMessage,
 } from "../driver/protocol.ts";
 import type { RealMessage, RealStep } from "./map.ts";
 
-export type Answer = "reproduced" | "not reproduced" | "cannot follow";
+export type DriveVerdict = "reproduced" | "not reproduced" | "cannot follow";
 
 export interface ClusterSetup {
   readonly command: string;
@@ -24,7 +24,7 @@ export interface ClusterSetup {
   /** Called with a description of each command, before it is sent. */
   readonly onCommand: (text: string) => void;
   readonly afterStep: () => void;
-  readonly end: (answer: Answer, reason: string) => never;
+  readonly end: (answer: DriveVerdict, reason: string) => never;
 }
 
 export type RealCluster = ReturnType<typeof realCluster>;
@@ -84,7 +84,7 @@ export function realCluster(nodes: readonly string[], setup: ClusterSetup) {
     }
   }
 
-  function ask(at: number, command: string): Result {
+  function ask(at: number, command: string): DriverReply {
     const driver = drivers[at];
     const endIfExpected = (text: string): void => {
       const line = text.split("\n").find((one) => setup.abort?.test(one));

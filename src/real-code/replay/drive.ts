@@ -15,7 +15,7 @@ import { requestIn } from "../../check/trace-files/replay-file.ts";
 import { isFields } from "../../engine/step/pattern.ts";
 import { scriptFile } from "../../report/formats/script.ts";
 import { RuleError } from "../../spec/errors.ts";
-import { type Answer, type RealCluster, realCluster } from "./cluster.ts";
+import { type DriveVerdict, type RealCluster, realCluster } from "./cluster.ts";
 import type { DriveMap, ScriptStep } from "./map.ts";
 import { parseScript, type Script } from "./script.ts";
 
@@ -33,7 +33,7 @@ export interface DriveRequest {
 export interface DriveResult {
   readonly library: string;
   readonly property: string;
-  readonly answer: Answer;
+  readonly answer: DriveVerdict;
   readonly reason: string;
   readonly stepCount: number;
   /** The steps that were begun, each with the commands that the nodes got for it. */
@@ -103,7 +103,7 @@ export async function drive(request: DriveRequest): Promise<DriveResult> {
   const steps: DriveResult["steps"][number][] = [];
   // The first ending counts, even if a `try` in the map catches the error.
   let ending = null as Pick<DriveResult, "answer" | "reason"> | null;
-  const end = (answer: Answer, reason: string): never => {
+  const end = (answer: DriveVerdict, reason: string): never => {
     ending ??= { answer, reason };
     throw new Error("the replay has ended");
   };

@@ -1,13 +1,13 @@
 /** Implements `passingTraces()`. */
 import type { PassingTrace, PassingTraces, TraceOptions } from "./api.ts";
 import { keyOf } from "./keys.ts";
-import { PlainSteps, plainInitial } from "./plain-data.ts";
+import { PlainStepConverter, plainInitial } from "./plain-data.ts";
 import { requestOf } from "./request.ts";
 import { withTraceSource } from "./trace-source.ts";
 
 export function collectTraces(spec: string | URL, options: TraceOptions): Promise<PassingTraces> {
   return withTraceSource(requestOf("passingTraces", spec, options), async (source) => {
-    const plain = new PlainSteps();
+    const plain = new PlainStepConverter();
     const traces: PassingTrace[] = [];
     for await (const trace of source.traces()) {
       const { events, states } = trace;

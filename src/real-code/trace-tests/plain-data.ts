@@ -49,7 +49,7 @@ export function plainInitial(state: ItfState): Named<unknown> {
 }
 
 /** Converts steps. Their states share the frozen values that they share in ITF. */
-export class PlainSteps {
+export class PlainStepConverter {
   readonly #frozen = new WeakMap<object, unknown>();
 
   stepOf({ fifoLinks: _, ...event }: ItfEvent, state: ItfState): PassingStep {

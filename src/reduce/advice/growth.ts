@@ -28,7 +28,7 @@ const RELAXED_REFUSAL_BOXES = 1000;
 
 type Asked = Pick<SearchOptions, "statesMax" | "secondsMax" | "expectedFailure">;
 
-export class Growth {
+export class EndlessGrowth {
   readonly #model: Model;
   /** Whether the user has chosen how long the search runs, or expects a violation. */
   readonly #runsOn: boolean;

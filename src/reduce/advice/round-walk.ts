@@ -7,7 +7,7 @@ import { type Parts, readerOf, Stepper, type Successor } from "../../engine/step
 import type { RoundsDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { Random } from "../../walks/random.ts";
-import { WorkLimit } from "../rounds/infer/work-limit.ts";
+import { WalkWorkLimit } from "../rounds/infer/work-limit.ts";
 
 /** The walk ends after this many evaluations, which take a second or two. */
 const EVALUATIONS_MAX = 20_000;
@@ -42,7 +42,7 @@ export class RoundWalk {
   /** Yields the steps. The caller may stop at any time. */
   *steps(): Generator<Successor> {
     let [state] = this.#stepper.initialStates();
-    const work = new WorkLimit(state, VALUES_MAX);
+    const work = new WalkWorkLimit(state, VALUES_MAX);
     let stepsInRound = 0;
     while (this.#evaluationCount < EVALUATIONS_MAX && !work.isReached) {
       const step = this.#choose(state, stepsInRound < ROUND_STEPS_MAX, work);
@@ -60,7 +60,7 @@ export class RoundWalk {
   }
 
   /** With `prefersRound`, returns a fault or a new round only if the current round has no other step. */
-  #choose(state: Parts, prefersRound: boolean, work: WorkLimit): Successor | null {
+  #choose(state: Parts, prefersRound: boolean, work: WalkWorkLimit): Successor | null {
     const round = this.roundOf(state);
     let other: Successor | null = null;
     for (const { instance, message } of this.#random.shuffled(this.#offers(state, round))) {

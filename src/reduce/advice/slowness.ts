@@ -4,7 +4,7 @@ import type { Check } from "../../engine/properties/check.ts";
 import { REDUCE } from "../../search/methods/reduce-control.ts";
 import { keptNetworks } from "../sets/checks/kept-messages.ts";
 import { AuditedLoops } from "./audited-loops.ts";
-import type { Growth } from "./growth.ts";
+import type { EndlessGrowth } from "./growth.ts";
 import { atPlace } from "./place.ts";
 
 /** Work is counted in visits of a memoized answer. A call of the spec costs about this many. */
@@ -24,7 +24,7 @@ export class Slowness {
   readonly #engine: Engine;
   readonly #report: (explanation: string) => void;
   readonly #loops: AuditedLoops;
-  #growth: Growth | null;
+  #growth: EndlessGrowth | null;
   /** By the ordinal of a check. */
   readonly #work: Float64Array;
   #boxCount = 0;
@@ -33,7 +33,7 @@ export class Slowness {
   #unfit: readonly string[] = [];
 
   /** `report` gets each new explanation, and "" if the last one no longer applies. */
-  constructor(engine: Engine, report: (explanation: string) => void, growth: Growth | null = null) {
+  constructor(engine: Engine, report: (explanation: string) => void, growth: EndlessGrowth | null = null) {
     this.#engine = engine;
     this.#report = report;
     this.#loops = new AuditedLoops(engine, () => this.#renew());

@@ -12,13 +12,13 @@ import type { WorkerContext } from "../../search/context.ts";
 import { SpecError } from "../../spec/errors.ts";
 import { engineMemory } from "../../walks/model-subject.ts";
 import { Random } from "../../walks/random.ts";
-import { Growth } from "../advice/growth.ts";
+import { EndlessGrowth } from "../advice/growth.ts";
 import { Slowness } from "../advice/slowness.ts";
 import { quietly } from "../rounds/infer/sample-walk.ts";
 import { BoxSpace, STATE_SLOTS } from "../sets/box-space.ts";
 import { BoxStore, NO_BOX } from "../sets/box-store.ts";
 import { Components } from "../sets/components.ts";
-import { Expansion } from "../sets/expansion.ts";
+import { BoxExpansion } from "../sets/expansion.ts";
 import type { Box } from "../sets/local-sets.ts";
 import { AssumptionChanged, Locality } from "../sets/locality.ts";
 
@@ -54,7 +54,7 @@ function sampleInPasses(context: WorkerContext, isEnough: (branching: Branching)
   const components = new Components(model, null);
   const locality = new Locality(engine, components);
   const slowness = new Slowness(engine, () => {});
-  const watchers = { growth: new Growth(model, options), slowness, propertyReads: null };
+  const watchers = { growth: new EndlessGrowth(model, options), slowness, propertyReads: null };
   for (;;)
     try {
       const sample = new Sample(new BoxSpace(engine, components, locality, starts[0], watchers));
@@ -67,7 +67,7 @@ function sampleInPasses(context: WorkerContext, isEnough: (branching: Branching)
 class Sample {
   readonly #space: BoxSpace;
   readonly #store: BoxStore;
-  readonly #expansion: Expansion;
+  readonly #expansion: BoxExpansion;
   readonly #random = new Random(SAMPLE.seed, 0);
   /** The index of the first set of the next level. */
   #levelStart = 0;
@@ -75,7 +75,7 @@ class Sample {
   constructor(space: BoxSpace) {
     this.#space = space;
     this.#store = new BoxStore(space);
-    this.#expansion = new Expansion(space, null);
+    this.#expansion = new BoxExpansion(space, null);
   }
 
   run(starts: readonly Int32Array[], isEnough: (branching: Branching) => boolean): Branching {

@@ -6,14 +6,14 @@ import { FOUND } from "../../engine/properties/checks.ts";
 import { STATS } from "../../engine/store/memory.ts";
 import { BFS } from "../../search/bfs/control.ts";
 import type { WorkerContext } from "../../search/context.ts";
-import type { Outcomes } from "../../search/result-data.ts";
+import type { SearchData } from "../../search/result-data.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { SolvedCase } from "./cases/case.ts";
 import { ACTION_FACT } from "./graph/graph.ts";
 import type { Samples } from "./local/fields.ts";
 import type { PathsSearch } from "./search.ts";
 
-type Reasons = NonNullable<Outcomes["whyNever"]>;
+type Reasons = NonNullable<SearchData["whyNever"]>;
 
 /**
  * A violation, a goal, a premise and an enabled action count only with a real trace. A limit counts as reached if it has
@@ -123,7 +123,7 @@ export function whyNeverOf({ agenda, solver }: PathsSearch, given: Reasons = {})
  * A warning about a value needs a real one, so it comes from the first walks. A message is never sent if no graph has it.
  * Neither kind depends on the workers, although each of their engines has other values.
  */
-export function warningsOf({ agenda, solver }: PathsSearch): Outcomes["specWarnings"] {
+export function warningsOf({ agenda, solver }: PathsSearch): SearchData["specWarnings"] {
   const { model, parts } = solver.subject.engine;
   const { samples } = solver.firstWalks;
   const decoded = (encoded: string): unknown => parts.codec.decode(Buffer.from(encoded, "hex"));

@@ -15,7 +15,7 @@ import { CaseBoard } from "../../search/methods/case-board.ts";
 import { REDUCE } from "../../search/methods/reduce-control.ts";
 import { PHASE } from "../../search/phase.ts";
 import type { PropertyResult } from "../../search/result.ts";
-import type { Outcomes } from "../../search/result-data.ts";
+import type { SearchData } from "../../search/result-data.ts";
 import type { WorkerProgram } from "../../search/worker.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
@@ -195,7 +195,7 @@ export class PathsProgram {
       });
   }
 
-  #outcomes(): Outcomes {
+  #outcomes(): SearchData {
     const { resultData, audit } = this.#context;
     const search = this.#search;
     const outcomes = resultData.outcomes({ growing: "", storedBytes: 0, isOnDisk: false, ...audit.outcomes });

@@ -10,7 +10,7 @@ import { liftedLimit } from "../../spec/state/budgets.ts";
 import type { Ids } from "../../walks/model-steps.ts";
 import { engineMemory } from "../../walks/model-subject.ts";
 import type { ModelSystem } from "../../walks/model-system.ts";
-import type { Path } from "../../walks/system.ts";
+import type { WalkTrace } from "../../walks/system.ts";
 import { whyNoPaths } from "../paths/accepted.ts";
 import type { Agenda } from "../paths/cases/agenda.ts";
 import type { FoundViolation } from "../paths/cases/case.ts";
@@ -37,7 +37,7 @@ export class BoundedPaths {
   }
 
   /** Returns the path to a further failure that the system looks for, or null. */
-  failureIn(system: ModelSystem): Path<Ids> | null {
+  failureIn(system: ModelSystem): WalkTrace<Ids> | null {
     this.#violations ??= withoutOutages(this.#context.engine.model, () => this.#search());
     for (let next = this.#violations.shift(); next !== undefined; next = this.#violations.shift()) {
       const path = pathOf(system, next.start, next.route);

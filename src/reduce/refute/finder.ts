@@ -5,7 +5,7 @@ import type { Track } from "../../walks/finder/track.ts";
 import { WalkTrack } from "../../walks/finder/walk-track.ts";
 import type { Ids } from "../../walks/model-steps.ts";
 import type { ModelSystem } from "../../walks/model-system.ts";
-import type { Path } from "../../walks/system.ts";
+import type { WalkTrace } from "../../walks/system.ts";
 
 const SEED = 1;
 
@@ -13,7 +13,7 @@ const SEED = 1;
 const DEPTH_MAX = 200;
 
 /** Returns a real path that ends with a failure of the system; null if the tracks meet none. */
-export function failureOfFinder(system: ModelSystem, mustStop: () => boolean): Path<Ids> | null {
+export function failureOfFinder(system: ModelSystem, mustStop: () => boolean): WalkTrace<Ids> | null {
   const shares = sharesOf([{ model: system.engine.model, parameters: {} }]);
   const tracks = shares.map((share) => ({ track: trackOf(share, system, mustStop), weight: share.weight }));
   const dueAt = ({ track, weight }: (typeof tracks)[number]): number => track.work / weight;

@@ -12,14 +12,14 @@ import { type Reporter, WorkerContext, type WorkerSetup } from "../../search/con
 import { PHASE } from "../../search/phase.ts";
 import type { Plan } from "../../search/plan/plan.ts";
 import type { PropertyResult } from "../../search/result.ts";
-import type { Outcomes } from "../../search/result-data.ts";
+import type { SearchData } from "../../search/result-data.ts";
 import type { WorkerProgram } from "../../search/worker.ts";
 import { SpecError, UnsupportedError } from "../../spec/errors.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Ids } from "../../walks/model-steps.ts";
 import { keepMessages, type ModelSystem } from "../../walks/model-system.ts";
-import type { Path } from "../../walks/system.ts";
+import type { WalkTrace } from "../../walks/system.ts";
 import { STATE_SLOTS } from "../sets/box-space.ts";
 import { goalsOf, guidedProgram, hashesAlong, systemFor, traceReporter } from "../sets/traces.ts";
 import { BoundedPaths } from "./bounded-paths.ts";
@@ -45,7 +45,7 @@ const STEPS_PER_STATE = 40;
 
 interface Search {
   readonly work: number;
-  readonly failureIn: (system: ModelSystem, mustStop: () => boolean) => Path<Ids> | null;
+  readonly failureIn: (system: ModelSystem, mustStop: () => boolean) => WalkTrace<Ids> | null;
 }
 
 export class RefutingProgram {
@@ -139,7 +139,7 @@ export class RefutingProgram {
     this.#tracing.run();
   }
 
-  #outcomes(): Outcomes {
+  #outcomes(): SearchData {
     const { resultData, audit } = this.#context;
     const outcomes = resultData.outcomes({ growing: "", storedBytes: 0, isOnDisk: false, ...audit.outcomes });
     const checked = outcomes.properties.map((one) => ({ ...one, verdict: this.#verdictOf(one) }));

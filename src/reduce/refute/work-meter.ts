@@ -1,7 +1,7 @@
 /** Limits the work of a search for a counterexample. It counts steps, evaluations and values, so every run agrees. */
 import type { Ids } from "../../walks/model-steps.ts";
 import type { ModelSystem } from "../../walks/model-system.ts";
-import { WorkLimit } from "../rounds/infer/work-limit.ts";
+import { WalkWorkLimit } from "../rounds/infer/work-limit.ts";
 
 /** For each unit of work, the new values of the variables may have so many members. */
 const VALUES_PER_UNIT = 4;
@@ -9,7 +9,7 @@ const VALUES_PER_UNIT = 4;
 export class WorkMeter {
   readonly #unitsMax: number;
   #unitCount = 0;
-  #values: WorkLimit | null = null;
+  #values: WalkWorkLimit | null = null;
 
   /** A unit is a step, or an evaluation that was not memoized. */
   constructor(unitsMax: number) {
@@ -31,7 +31,8 @@ export class WorkMeter {
       return [];
     };
     const values =
-      this.#values ?? new WorkLimit(Array.from(system.starts[0], valueAt), VALUES_PER_UNIT * this.#unitsMax);
+      this.#values ??
+      new WalkWorkLimit(Array.from(system.starts[0], valueAt), VALUES_PER_UNIT * this.#unitsMax);
     this.#values = values;
     transitions.onEvaluation = noteEvaluation;
     checks.onEvaluation = noteEvaluation;

@@ -10,12 +10,12 @@ import { writesOf } from "../../engine/transitions/action-evaluations.ts";
 import { SENDING } from "../../spec/state/state-variable.ts";
 import { breaksRounds } from "../reduce-off.ts";
 import type { BoxSpace } from "../sets/box-space.ts";
-import type { Call, Effect } from "../sets/calls.ts";
-import type { Changes } from "../sets/changes.ts";
-import type { Cell, Components } from "../sets/components.ts";
-import type { View } from "../sets/local-sets.ts";
+import type { BoxCall, CallEffect } from "../sets/calls.ts";
+import type { LocalWrites } from "../sets/changes.ts";
+import type { ComponentSlot, Components } from "../sets/components.ts";
+import type { SlotView } from "../sets/local-sets.ts";
 import { ABSENT, PairMap } from "../sets/tables.ts";
-import type { Clock } from "./clock.ts";
+import type { RoundFunctions } from "./clock.ts";
 import type { Relaxation } from "./relaxed/relaxation.ts";
 import { OPEN } from "./renumbering/numbers.ts";
 
@@ -23,9 +23,9 @@ import { OPEN } from "./renumbering/numbers.ts";
 export const ANY_ROUND = -1;
 
 export interface Act {
-  readonly call: Call;
+  readonly call: BoxCall;
   /** The record that the step reads or writes; null if there is none, as in the loss of a message. */
-  readonly actor: Cell | null;
+  readonly actor: ComponentSlot | null;
   /** The writes to that record. */
   readonly codes: readonly number[];
   readonly sent: readonly number[];
@@ -43,15 +43,15 @@ export class Acts {
   freeSender: string | null = null;
   readonly #relaxation: Relaxation | null;
   readonly #engine: Engine;
-  readonly #clock: Clock;
-  readonly #changes: Changes;
+  readonly #clock: RoundFunctions;
+  readonly #changes: LocalWrites;
   readonly #components: Components;
   /** By effect and record. */
   readonly #rounds = new PairMap();
 
   constructor(
     { engine, changes, sets: { components } }: BoxSpace,
-    clock: Clock,
+    clock: RoundFunctions,
     relaxation: Relaxation | null,
   ) {
     this.#relaxation = relaxation;
@@ -62,14 +62,14 @@ export class Acts {
   }
 
   /** Call this for each evaluation, also for one without outcomes. */
-  admit(call: Call, effects: readonly Effect[], reads: readonly View[]): void {
-    let reader: Cell | null = null;
+  admit(call: BoxCall, effects: readonly CallEffect[], reads: readonly SlotView[]): void {
+    let reader: ComponentSlot | null = null;
     for (const { cell } of reads.filter(isOfAction)) reader = this.#actor(call, reader, cell, "reads");
     for (const effect of effects) this.all[effect.id] = this.#actOf(call, effect, reader);
   }
 
   /** Returns the round of a step. `record` is the actor's record before the step, or 0 if there is no actor. */
-  roundOf(effect: Effect, record: number): number {
+  roundOf(effect: CallEffect, record: number): number {
     const known = this.#rounds.get(effect.id, record);
     if (known !== ABSENT) return known;
     const act = this.all[effect.id];
@@ -100,7 +100,7 @@ export class Acts {
     throw off(call, `ends in round ${to} when it receives ${clock.showMessage(call.message)}`);
   }
 
-  #actOf(call: Call, effect: Effect, reader: Cell | null): Act {
+  #actOf(call: BoxCall, effect: CallEffect, reader: ComponentSlot | null): Act {
     const { operations } = this.#engine.parts;
     const act = { codes: [] as number[], sent: [] as number[], events: new Map<number, number[]>() };
     const spends: Act["spends"][number][] = [];
@@ -130,7 +130,7 @@ export class Acts {
   }
 
   /** The other ways to send depend on the messages in flight, unless these last. */
-  #isSend(call: Call, code: string): boolean {
+  #isSend(call: BoxCall, code: string): boolean {
     if (code === "send" || !SENDING.has(code)) return code === "send";
     if (this.#relaxation === null) throw off(call, `calls ${code}, which depends on the messages in flight`);
     this.#relaxation.needLasting();
@@ -138,7 +138,7 @@ export class Acts {
   }
 
   /** Returns the cell that a step uses, which must be the record of the one node that acts. */
-  #actor(call: Call, earlier: Cell | null, cell: Cell, verb: string): Cell {
+  #actor(call: BoxCall, earlier: ComponentSlot | null, cell: ComponentSlot, verb: string): ComponentSlot {
     if (cell.variable.role === "budget") throw off(call, `reads ${cell.variable.name} with s.left`);
     if (cell.variable !== this.#clock.variable) throw off(call, `${verb} ${cell.variable.name}`);
     const { slot } = call.instance;
@@ -150,11 +150,11 @@ export class Acts {
 }
 
 /** An action cannot read a history. The engine notes such a read only so that the audit sees each value. */
-export function isOfAction({ cell }: View): boolean {
+export function isOfAction({ cell }: SlotView): boolean {
   return cell.variable.role !== "history";
 }
 
-export function off({ instance }: Pick<Call, "instance">, what: string): ObjectionError {
+export function off({ instance }: Pick<BoxCall, "instance">, what: string): ObjectionError {
   const { name, location, isStandardFault } = instance.action;
   return breaksRounds(`action ${name} ${what}`, null, isStandardFault ? null : location);
 }

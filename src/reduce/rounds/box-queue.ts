@@ -18,7 +18,7 @@ const DELAY_FACTOR = 8;
 
 type Store = Pick<BoxStore, "count" | "parentOf" | "budgetLeftIn">;
 
-export interface Level {
+export interface BoxLevel {
   readonly boxes: readonly number[];
   /** Whether the boxes were expanded before, without the steps of competing nodes. */
   readonly takesCompetingSteps: boolean;
@@ -53,7 +53,7 @@ export class BoxQueue {
   }
 
   /** Removes the boxes of the next level. Returns none if the search is complete. */
-  takeLevel(): Level {
+  takeLevel(): BoxLevel {
     const due = this.#takeDue(this.#postponed);
     if (due.length > 0) return { boxes: due.reverse(), takesCompetingSteps: true };
     const boxes = this.#takeNew();

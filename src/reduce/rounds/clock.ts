@@ -14,7 +14,7 @@ import { ABSENT, IdMap, PairMap } from "../sets/tables.ts";
 
 const ROUND_MAX = 2 ** 30;
 
-export class Clock {
+export class RoundFunctions {
   /** The variable of the nodes. Its parts are called records here. */
   readonly variable: StateVariable;
   readonly network: StateVariable;

@@ -22,7 +22,7 @@ export interface Append {
   readonly history: number;
 }
 
-export class Events {
+export class EventCommutation {
   readonly #engine: Engine;
   /** A row has the events of a step for one history: the history's slot, the round, and then the operations. */
   readonly #batches = new Rows();

@@ -11,11 +11,11 @@ import { attempted } from "../../engine/evaluation/attempted.ts";
 import { ask } from "../../engine/evaluation/evaluate-spec.ts";
 import { Recorder } from "../../engine/evaluation/observe.ts";
 import type { Check, CheckInstance } from "../../engine/properties/check.ts";
-import type { AskedCheck, Path } from "../../engine/properties/checks.ts";
+import type { AnswerWithReads, AskedCheck } from "../../engine/properties/checks.ts";
 import type { RoundsDefinition } from "../../spec/model/definitions.ts";
 import { holdingObservations } from "../../spec/notes.ts";
 import { type FieldMask, isAll, maskOf, NO_FIELDS, overlaps, unionOf } from "../sets/field-mask.ts";
-import { Clock } from "./clock.ts";
+import { RoundFunctions } from "./clock.ts";
 
 /** Without rounds, `forget` is tried on about this many records, to find the fields that it changes. */
 const SAMPLE_RECORDS = 2000;
@@ -37,7 +37,7 @@ export class PropertyReads {
       if (seen.size > 0) this.broken.set(name, `step property ${name} has the option sees`);
   }
 
-  note(asked: AskedCheck, path: Path): void {
+  note(asked: AskedCheck, path: AnswerWithReads): void {
     const { check, instance } = asked;
     const { name } = check;
     if (check.property === null || this.broken.has(name)) return;
@@ -78,7 +78,7 @@ export class PropertyReads {
   /** Names the obstacles after a search without rounds, which has never called `forget`. */
   obstaclesAfterSearch(): string[] {
     const { parts } = this.#engine;
-    const clock = new Clock(this.#engine, this.#definition);
+    const clock = new RoundFunctions(this.#engine, this.#definition);
     const { ordinal, firstSlot } = clock.variable;
     const count = parts.countOf(ordinal);
     // These calls are no part of the search, so they must add no note.

@@ -1,9 +1,9 @@
 /** Ends a search with rounds if a property could see their order. property-reads.ts has the conditions. */
-import type { AskedCheck, Path } from "../../engine/properties/checks.ts";
+import type { AnswerWithReads, AskedCheck } from "../../engine/properties/checks.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { breaksRounds } from "../reduce-off.ts";
 import type { BoxSpace } from "../sets/box-space.ts";
-import type { Clock } from "./clock.ts";
+import type { RoundFunctions } from "./clock.ts";
 import type { LaggingChecks } from "./compact/lagging-checks.ts";
 import { expectErasable } from "./outages.ts";
 import type { PropertyReads } from "./property-reads.ts";
@@ -11,7 +11,7 @@ import type { Remarks } from "./remarks.ts";
 import type { Renumbering } from "./renumbering/renumbering.ts";
 
 interface ReadRounds {
-  readonly clock: Clock;
+  readonly clock: RoundFunctions;
   readonly renumbering: Renumbering | null;
 }
 
@@ -20,7 +20,7 @@ export class Readers {
   readonly lagging: LaggingChecks | null;
   readonly #model: Model;
   readonly #reads: PropertyReads;
-  readonly #clock: Clock;
+  readonly #clock: RoundFunctions;
   readonly #remarks: Remarks;
   readonly #renumbering: Renumbering | null;
 
@@ -34,7 +34,7 @@ export class Readers {
   }
 
   /** Evaluates an instance of a property, and tests its reads. */
-  watch(asked: AskedCheck, evaluate: () => Path): Path {
+  watch(asked: AskedCheck, evaluate: () => AnswerWithReads): AnswerWithReads {
     const path = this.#remarks.ofProperty(evaluate, (made) => this.lagging?.isSupposed(asked, made) === true);
     expectNone(this.#reads.broken);
     this.#renumbering?.learner?.live.keep(this.#reads.fieldsOf(asked.check));

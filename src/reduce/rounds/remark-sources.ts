@@ -4,8 +4,8 @@
  */
 import { cached } from "../../base/maps.ts";
 import type { BoxSpace } from "../sets/box-space.ts";
-import type { Clock } from "./clock.ts";
-import type { Remark, RemarkSource, Remarks } from "./remarks.ts";
+import type { RoundFunctions } from "./clock.ts";
+import type { RemarkKey, RemarkSource, Remarks } from "./remarks.ts";
 
 export interface RealValues {
   readonly start: Int32Array;
@@ -15,12 +15,12 @@ export interface RealValues {
 
 export class RemarkSources {
   readonly #space: BoxSpace;
-  readonly #clock: Clock;
+  readonly #clock: RoundFunctions;
   readonly #remarks: Remarks;
   readonly #real: RealValues;
   readonly #records = new Map<number, readonly number[]>();
 
-  constructor(space: BoxSpace, clock: Clock, remarks: Remarks, real: RealValues) {
+  constructor(space: BoxSpace, clock: RoundFunctions, remarks: Remarks, real: RealValues) {
     this.#space = space;
     this.#clock = clock;
     this.#remarks = remarks;
@@ -44,7 +44,7 @@ export class RemarkSources {
   }
 
   /** An action without a message runs on every real record. A message meets the record itself, or one of its originals. */
-  #isReal(remark: Remark, source: RemarkSource): boolean {
+  #isReal(remark: RemarkKey, source: RemarkSource): boolean {
     const makes = (record: number): boolean => this.#makes(remark, source, record);
     if (source.message < 0)
       return cached(this.#records, source.slot, () => [...this.#real.recordsAt(source.slot)]).some(makes);
@@ -54,7 +54,7 @@ export class RemarkSources {
     return originals.every(makes);
   }
 
-  #makes(remark: Remark, { instance, message, slot }: RemarkSource, record: number): boolean {
+  #makes(remark: RemarkKey, { instance, message, slot }: RemarkSource, record: number): boolean {
     const { engine, trees } = this.#space;
     trees.makeRoom();
     const { made } = this.#remarks.ofAction(() => {

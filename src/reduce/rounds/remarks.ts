@@ -16,7 +16,7 @@ import { breaksRounds } from "../reduce-off.ts";
 import type { EvaluatedRow } from "../sets/evaluated-row.ts";
 
 /** The key of an observation, or the bit of a bound or budget. */
-export type Remark = string | number;
+export type RemarkKey = string | number;
 
 /** An evaluation of an action on a record that may be a forgotten one. */
 export interface RemarkSource {
@@ -30,11 +30,11 @@ export class Remarks {
   /** False once the spec may get values that no behaviour gives it. */
   isExact = true;
   /** For each remark that is not yet certain: the evaluations that have made it. */
-  readonly sources = new Map<Remark, RemarkSource[]>();
+  readonly sources = new Map<RemarkKey, RemarkSource[]>();
   readonly #engine: Engine;
   readonly #observations = new Map<string, Observation>();
-  readonly #certain = new Set<Remark>();
-  readonly #doubtful = new Set<Remark>();
+  readonly #certain = new Set<RemarkKey>();
+  readonly #doubtful = new Set<RemarkKey>();
 
   constructor(engine: Engine) {
     this.#engine = engine;
@@ -53,7 +53,7 @@ export class Remarks {
 
   /** Evaluates a property. It reads no forgotten field (readers.ts), so its remarks are certain unless `isSupposed`. */
   ofProperty<Result>(evaluate: () => Result, isSupposed: (result: Result) => boolean): Result {
-    const made = new Set<Remark>();
+    const made = new Set<RemarkKey>();
     const result = this.#holding(evaluate, (remark) => made.add(remark));
     for (const remark of made) {
       if (isSupposed(result)) this.doubt(remark);
@@ -72,9 +72,9 @@ export class Remarks {
   /** Evaluates an action. Returns its remarks that are not yet certain, and leaves them to the caller. */
   ofAction<Row extends Pick<EvaluatedRow, "boundsHit" | "writes">>(
     evaluate: () => Row,
-  ): { row: Row; made: Remark[] } {
+  ): { row: Row; made: RemarkKey[] } {
     const { transitions, parts } = this.#engine;
-    const made: Remark[] = [];
+    const made: RemarkKey[] = [];
     const row = this.#holding(evaluate, (remark) => made.push(remark));
     let limits = row.boundsHit;
     for (const steps of row.writes)
@@ -86,18 +86,18 @@ export class Remarks {
     return { row, made };
   }
 
-  confirm(remark: Remark): void {
+  confirm(remark: RemarkKey): void {
     this.#certain.add(remark);
     this.#doubtful.delete(remark);
     this.sources.delete(remark);
   }
 
-  noteSource(remark: Remark, evaluation: RemarkSource): void {
+  noteSource(remark: RemarkKey, evaluation: RemarkSource): void {
     cached(this.sources, remark, () => []).push(evaluation);
   }
 
   /** A budget needs no restart, because it counts as reached if it might be. */
-  doubt(remark: Remark): void {
+  doubt(remark: RemarkKey): void {
     if (typeof remark === "number" && this.#engine.transitions.bitOfBudget.includes(remark))
       this.confirm(remark);
     else this.#doubtful.add(remark);
@@ -115,12 +115,12 @@ export class Remarks {
   }
 
   /** Such a remark comes from another function of the spec, such as the test of `m.ignore`. */
-  #addUnexplained(remark: Remark): void {
+  #addUnexplained(remark: RemarkKey): void {
     if (this.isExact) this.confirm(remark);
     else this.doubt(remark);
   }
 
-  #holding<Result>(run: () => Result, onRemark: (remark: Remark) => void): Result {
+  #holding<Result>(run: () => Result, onRemark: (remark: RemarkKey) => void): Result {
     const hold = (key: string, observation: Observation): void => {
       this.#observations.set(key, observation);
       onRemark(key);
@@ -128,7 +128,7 @@ export class Remarks {
     return holdingObservations({ known: this.#certain, hold }, run);
   }
 
-  #describe(remark: Remark): string {
+  #describe(remark: RemarkKey): string {
     const { boundNames, boundBit } = this.#engine.transitions;
     if (typeof remark === "number")
       return `the bound ${boundNames.find((name) => boundBit(name) === remark)} is hit`;

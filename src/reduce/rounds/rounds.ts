@@ -14,22 +14,22 @@ import { unlimitedRoundsOf } from "../../spec/rounds.ts";
 import { breaksRounds } from "../reduce-off.ts";
 import type { BoxSpace } from "../sets/box-space.ts";
 import type { BoxStore } from "../sets/box-store.ts";
-import type { Call, CallWatcher, Effect } from "../sets/calls.ts";
-import { CENTRE, type Cell } from "../sets/components.ts";
+import type { BoxCall, BoxCallWatcher, CallEffect } from "../sets/calls.ts";
+import { CENTRE, type ComponentSlot } from "../sets/components.ts";
 import type { EvaluatedRow } from "../sets/evaluated-row.ts";
-import type { Box, Mapping, View } from "../sets/local-sets.ts";
+import type { Box, LocalFunction, SlotView } from "../sets/local-sets.ts";
 import { AssumptionChanged } from "../sets/locality.ts";
 import { ABSENT, IdMap, PairMap } from "../sets/tables.ts";
 import { Acts, ANY_ROUND } from "./acts.ts";
-import { Clock } from "./clock.ts";
-import { Events } from "./events.ts";
+import { RoundFunctions } from "./clock.ts";
+import { EventCommutation } from "./events.ts";
 import { expectNoOutage, expectStepsWithoutOutage } from "./outages.ts";
 import { Readers } from "./readers.ts";
 import type { Relaxation } from "./relaxed/relaxation.ts";
 import { RemarkSources } from "./remark-sources.ts";
 import type { Remarks } from "./remarks.ts";
 import type { TestTaker } from "./renumbering/action-tests.ts";
-import { Frame } from "./renumbering/frame.ts";
+import { RenumberingContext } from "./renumbering/frame.ts";
 import { LAGGING } from "./renumbering/numbers.ts";
 import { Renumbering, type RenumberingSetup } from "./renumbering/renumbering.ts";
 import { attemptedRow, UnrealFailures } from "./unreal-failures.ts";
@@ -41,9 +41,9 @@ export interface RoundsSetup extends RenumberingSetup {
   readonly remarks: Remarks;
 }
 
-export class Rounds implements CallWatcher {
+export class Rounds implements BoxCallWatcher {
   readonly acts: Acts;
-  readonly clock: Clock;
+  readonly clock: RoundFunctions;
   readonly readers: Readers;
   /** Null unless the number of rounds is unlimited. */
   readonly renumbering: Renumbering | null;
@@ -52,13 +52,13 @@ export class Rounds implements CallWatcher {
   readonly relaxation: Relaxation | null;
   readonly start: Int32Array;
   readonly #space: BoxSpace;
-  readonly #events: Events;
+  readonly #events: EventCommutation;
   readonly #failures: UnrealFailures;
   readonly #remarks: Remarks;
   /** The records of the nodes. */
-  readonly #cells: readonly Cell[];
+  readonly #cells: readonly ComponentSlot[];
   /** For each of `#cells`: the mappings that open a round, for the node that opens it and for another. */
-  readonly #openings: readonly { readonly own: Mapping; readonly other: Mapping }[];
+  readonly #openings: readonly { readonly own: LocalFunction; readonly other: LocalFunction }[];
   /** By set and effect: a row of `LocalSets.splits`, which groups the members by the round of the step. */
   readonly #splits = new PairMap();
   /** By set: the highest round of a member. */
@@ -70,9 +70,9 @@ export class Rounds implements CallWatcher {
     this.relaxation = relaxation;
     this.#space = space;
     this.#remarks = remarks;
-    this.clock = new Clock(engine, definition);
+    this.clock = new RoundFunctions(engine, definition);
     this.acts = new Acts(space, this.clock, relaxation);
-    this.#events = new Events(engine);
+    this.#events = new EventCommutation(engine);
     this.#failures = new UnrealFailures(this.clock);
     this.start = starts[0];
     this.#cells = this.clock.variable.slots.map((slot) => sets.components.cellAt[slot]);
@@ -86,7 +86,7 @@ export class Rounds implements CallWatcher {
     for (const start of starts) this.#expectFresh(start);
     const renumber = unlimitedRoundsOf(engine.model) === null ? null : definition.renumber;
     this.taker = taker;
-    const frame = renumber && new Frame(space, this.clock, { definition: renumber, starts });
+    const frame = renumber && new RenumberingContext(space, this.clock, { definition: renumber, starts });
     this.renumbering = frame && new Renumbering(frame, starts[0], setup);
     this.readers = new Readers(space, remarks, this);
   }
@@ -109,7 +109,7 @@ export class Rounds implements CallWatcher {
     return whole === null ? closing.newlyClosed(box) : closing.closedPart(box, whole);
   }
 
-  #highestIn(set: number, cell: Cell): number {
+  #highestIn(set: number, cell: ComponentSlot): number {
     const known = this.#highestRounds.get(set);
     if (known !== ABSENT) return known;
     const { sets } = this.#space;
@@ -120,7 +120,7 @@ export class Rounds implements CallWatcher {
     );
   }
 
-  evaluate(call: Call, state: Int32Array): EvaluatedRow {
+  evaluate(call: BoxCall, state: Int32Array): EvaluatedRow {
     const row = this.#evaluate(
       call,
       this.#space.outboxes.withMessage(state, call.instance.slot, call.message),
@@ -129,7 +129,7 @@ export class Rounds implements CallWatcher {
     return { ...row, reads: [...row.reads, ...this.renumbering.testAction(call, state, row)] };
   }
 
-  #evaluate({ instance, message }: Call, state: Int32Array): EvaluatedRow {
+  #evaluate({ instance, message }: BoxCall, state: Int32Array): EvaluatedRow {
     const remarks = this.#remarks;
     const { row, made } = remarks.ofAction(() => attemptedRow(this.#space, instance, message, state));
     if (!row.threw && made.length === 0) return row;
@@ -147,12 +147,12 @@ export class Rounds implements CallWatcher {
     return row;
   }
 
-  admit(call: Call, effects: readonly Effect[], reads: readonly View[]): void {
+  admit(call: BoxCall, effects: readonly CallEffect[], reads: readonly SlotView[]): void {
     this.acts.admit(call, effects, reads);
   }
 
   /** Tests a local step, and compares its round with that of a box. A delivery is always of that round, like its message. */
-  timingOf(effect: Effect, local: number, box: Box): "never" | "now" | "later" {
+  timingOf(effect: CallEffect, local: number, box: Box): "never" | "now" | "later" {
     const { actor } = this.acts.all[effect.id];
     const round = this.acts.roundOf(effect, actor === null ? 0 : this.#space.sets.partIn(local, actor));
     const current = this.roundOf(box);
@@ -161,7 +161,7 @@ export class Rounds implements CallWatcher {
   }
 
   /** Whether a lagging node takes a step without a message. The tests read its round, so its whole set agrees on that. */
-  isCompetingStep(effect: Effect, box: Box): boolean {
+  isCompetingStep(effect: CallEffect, box: Box): boolean {
     const { call, actor } = this.acts.all[effect.id];
     return call.message < 0 && actor !== null && this.#highestIn(box[actor.component], actor) === LAGGING;
   }
@@ -171,7 +171,7 @@ export class Rounds implements CallWatcher {
   }
 
   /** Calls `visit` for each round in which states of a box have a step with this effect. The box then has these states. */
-  forEachRound(effect: Effect, box: Box, visit: (round: number) => void): void {
+  forEachRound(effect: CallEffect, box: Box, visit: (round: number) => void): void {
     const { actor } = this.acts.all[effect.id];
     if (actor === null) return visit(this.acts.roundOf(effect, 0));
     const { splits } = this.#space.sets;
@@ -188,7 +188,7 @@ export class Rounds implements CallWatcher {
    * Returns the box to which a step of `round` applies, given the round of `box`. Returns null if it is too late for the
    * step.
    */
-  before(effect: Effect, round: number, box: Box, current: number): Box | null {
+  before(effect: CallEffect, round: number, box: Box, current: number): Box | null {
     if (round !== ANY_ROUND && !this.#takes(round, current)) return null;
     const { sets } = this.#space;
     const { actor } = this.acts.all[effect.id];
@@ -204,7 +204,7 @@ export class Rounds implements CallWatcher {
   }
 
   /** Tests the appends of a step that is taken in a box. */
-  noteEvents(effect: Effect, round: number, box: Box): void {
+  noteEvents(effect: CallEffect, round: number, box: Box): void {
     const { sets } = this.#space;
     for (const [slot, operations] of this.acts.all[effect.id].events) {
       const cell = sets.components.cellAt[slot];
@@ -260,7 +260,7 @@ export class Rounds implements CallWatcher {
   }
 
   /** Only a node that lags behind another has forgotten anything. */
-  #mayBeForgotten({ variable, slot }: Cell, state: Int32Array): boolean {
+  #mayBeForgotten({ variable, slot }: ComponentSlot, state: Int32Array): boolean {
     const clock = this.clock;
     if (variable !== clock.variable) return false;
     if (this.renumbering !== null) return this.renumbering.isClosed(clock.ofRecord(state[slot]));
@@ -328,7 +328,7 @@ export class Rounds implements CallWatcher {
         changes.operate(code, slot, left);
   }
 
-  #split(set: number, effect: Effect, actor: Cell): number {
+  #split(set: number, effect: CallEffect, actor: ComponentSlot): number {
     const known = this.#splits.get(set, effect.id);
     if (known !== ABSENT) return known;
     const { sets } = this.#space;
@@ -336,7 +336,7 @@ export class Rounds implements CallWatcher {
     return this.#splits.set(set, effect.id, cases);
   }
 
-  #opening(record: Cell, forgets: boolean): Mapping {
+  #opening(record: ComponentSlot, forgets: boolean): LocalFunction {
     const { sets, engine } = this.#space;
     return sets.mapping(record.component, (local) => {
       const row = sets.locals.list(local);

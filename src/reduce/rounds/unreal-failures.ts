@@ -14,7 +14,7 @@ import type { RuleError } from "../../spec/errors.ts";
 import type { BoxSpace } from "../sets/box-space.ts";
 import { type EvaluatedRow, evaluatedRow } from "../sets/evaluated-row.ts";
 import { off } from "./acts.ts";
-import type { Clock } from "./clock.ts";
+import type { RoundFunctions } from "./clock.ts";
 
 export interface AttemptedRow extends EvaluatedRow {
   /** The rule of dscheck that the action has broken. The caller must report it. */
@@ -48,11 +48,11 @@ export function attemptedRow(
 }
 
 export class UnrealFailures {
-  readonly #clock: Clock;
+  readonly #clock: RoundFunctions;
   /** By slot and record: an action that has failed on it. */
   readonly #failed = new Map<number, Map<number, Instance>>();
 
-  constructor(clock: Clock) {
+  constructor(clock: RoundFunctions) {
     this.#clock = clock;
   }
 

@@ -12,7 +12,7 @@
 
 import { cached } from "../../base/maps.ts";
 import type { Instance } from "../../engine/evaluation/instances.ts";
-import type { Link } from "../../engine/ignore/ignored.ts";
+import type { FilteredLink } from "../../engine/ignore/ignored.ts";
 import { ObjectionError } from "../../engine/objections/objection-error.ts";
 import { Projection } from "../../engine/parts/projection.ts";
 import { writesOf } from "../../engine/transitions/action-evaluations.ts";
@@ -22,7 +22,7 @@ import type { Addressed } from "../../spec/state/variables.ts";
 import { breaksRounds } from "../reduce-off.ts";
 import type { BoxSpace } from "../sets/box-space.ts";
 import { expectNoIgnore } from "../sets/checks/kept-messages.ts";
-import type { Cell } from "../sets/components.ts";
+import type { ComponentSlot } from "../sets/components.ts";
 import type { EvaluatedRow } from "../sets/evaluated-row.ts";
 import {
   ALL_FIELDS,
@@ -36,8 +36,8 @@ import {
 } from "../sets/field-mask.ts";
 import { Rows } from "../sets/tables.ts";
 import { isOfAction, off } from "./acts.ts";
-import type { Clock } from "./clock.ts";
-import type { Learner } from "./relaxed/learner.ts";
+import type { RoundFunctions } from "./clock.ts";
+import type { RelaxationLearner } from "./relaxed/learner.ts";
 import type { Remarks } from "./remarks.ts";
 import type { ActionTests } from "./renumbering/action-tests.ts";
 import { LAGGING, OPEN } from "./renumbering/numbers.ts";
@@ -82,10 +82,10 @@ interface UntakenStepsSetup {
 
 export class UntakenSteps {
   readonly #space: BoxSpace;
-  readonly #clock: Clock;
+  readonly #clock: RoundFunctions;
   readonly #remarks: Remarks;
   readonly #renumbering: Renumbering | null;
-  readonly #learner: Learner | null;
+  readonly #learner: RelaxationLearner | null;
   readonly #state: Int32Array;
   readonly #mustEnd: () => boolean;
   /** The fields that have decided the current test. */
@@ -95,7 +95,11 @@ export class UntakenSteps {
   /** The actions that have a step without effect on a forgotten record, but not on the real one. */
   readonly mayBeUntaken = new Set<number>();
 
-  constructor(space: BoxSpace, clock: Clock, { start, remarks, renumbering, mustEnd }: UntakenStepsSetup) {
+  constructor(
+    space: BoxSpace,
+    clock: RoundFunctions,
+    { start, remarks, renumbering, mustEnd }: UntakenStepsSetup,
+  ) {
     this.#renumbering = renumbering;
     this.#learner = renumbering?.learner ?? null;
     this.#remarks = remarks;
@@ -148,7 +152,7 @@ export class UntakenSteps {
     });
   }
 
-  #recordsIn(cell: Cell): Sample[] {
+  #recordsIn(cell: ComponentSlot): Sample[] {
     const { sets } = this.#space;
     const records = new Set<number>();
     for (let local = 0; local < sets.locals.count; local++)
@@ -188,7 +192,7 @@ export class UntakenSteps {
 
   #tryAllIgnored(deliveries: readonly Try[], { actions }: Renumbering): void {
     const { engine, sets } = this.#space;
-    const records = new Map<Cell, Samples>();
+    const records = new Map<ComponentSlot, Samples>();
     for (const one of deliveries) {
       // The audit covers the initial round, which has only one number. A fault may handle an ignored message.
       if (this.#clock.ofMessage(one.message) !== OPEN || one.instance.action.transport !== null) continue;
@@ -203,7 +207,7 @@ export class UntakenSteps {
     actions.testForgotten();
   }
 
-  #isDropped({ message }: Try, link: Link, record: number): boolean {
+  #isDropped({ message }: Try, link: FilteredLink, record: number): boolean {
     const { ignored } = this.#space.engine;
     if (![LAGGING, OPEN].includes(this.#clock.ofRecord(record))) return false;
     this.#space.trees.makeRoom();
@@ -213,7 +217,7 @@ export class UntakenSteps {
   }
 
   /** The audit of `m.ignore` knows neither the records of lagging nodes nor other numbers. */
-  #tryIgnored(one: Try, cell: Cell, record: number, tests: ActionTests): void {
+  #tryIgnored(one: Try, cell: ComponentSlot, record: number, tests: ActionTests): void {
     const { model } = this.#space.engine;
     const { name, ordinal } = one.instance.action;
     const { writes, threw } = this.#evaluate(one, cell, record);
@@ -226,7 +230,7 @@ export class UntakenSteps {
       this.#seen = unionOf(this.#seen, maskOf(field));
   }
 
-  #tryStaleForms({ instance, message }: Try, cell: Cell, { record }: Sample): void {
+  #tryStaleForms({ instance, message }: Try, cell: ComponentSlot, { record }: Sample): void {
     if (this.#learner !== null) return this.#tryAnswering({ instance, message }, cell, record, this.#learner);
     const forms = this.#renumbering?.staleForms({ message, record }, this.#seen) ?? [{ message, record }];
     for (const form of forms) this.#tryStale({ instance, message: form.message }, cell, form.record);
@@ -234,9 +238,9 @@ export class UntakenSteps {
 
   #tryAnswering(
     { instance, message }: Try,
-    cell: Cell,
+    cell: ComponentSlot,
     record: number,
-    { stale, live, relaxation }: Learner,
+    { stale, live, relaxation }: RelaxationLearner,
   ): void {
     if (this.#clock.ofRecord(record) !== OPEN) return;
     const mask = this.#seen;
@@ -270,7 +274,7 @@ export class UntakenSteps {
     return new ObjectionError({ reason: "stale-effect", because, ...(location && { location }) });
   }
 
-  #tryStale(one: Try, cell: Cell, record: number): void {
+  #tryStale(one: Try, cell: ComponentSlot, record: number): void {
     const clock = this.#clock;
     if (clock.ofMessage(one.message) >= clock.ofRecord(record)) return;
     const outcomes = this.#outcomes(one, cell, record);
@@ -282,7 +286,7 @@ export class UntakenSteps {
     if (outcomes.length > 0 && !isIgnored) this.mayBeTaken.add(one.instance.action.ordinal);
   }
 
-  #tryForgotten(one: Try, cell: Cell, { record, forgotten }: Sample): void {
+  #tryForgotten(one: Try, cell: ComponentSlot, { record, forgotten }: Sample): void {
     const clock = this.#clock;
     const round = clock.ofRecord(record);
     if (one.message >= 0 && clock.ofMessage(one.message) <= round) return;
@@ -308,7 +312,7 @@ export class UntakenSteps {
   }
 
   /** Returns the outcomes in which the node of `cell` acts. `mayFail`: a failure counts as no outcome. */
-  #outcomes(one: Try, cell: Cell, record: number, mayFail = false): Outcome[] {
+  #outcomes(one: Try, cell: ComponentSlot, record: number, mayFail = false): Outcome[] {
     const { writes, threw, ...row } = this.#evaluate(one, cell, record);
     const reads = row.reads.filter(isOfAction);
     // The first read of an instance is the same in every state, so another node takes this action.
@@ -324,7 +328,7 @@ export class UntakenSteps {
     return acting.map((steps) => this.#outcomeOf(one, cell, record, steps));
   }
 
-  #evaluate({ instance, message }: Try, cell: Cell, record: number): EvaluatedRow {
+  #evaluate({ instance, message }: Try, cell: ComponentSlot, record: number): EvaluatedRow {
     this.#space.trees.makeRoom();
     this.#state[cell.slot] = record;
     const state =
@@ -337,7 +341,7 @@ export class UntakenSteps {
     return row;
   }
 
-  #outcomeOf({ instance, message }: Try, cell: Cell, record: number, steps: Int32Array): Outcome {
+  #outcomeOf({ instance, message }: Try, cell: ComponentSlot, record: number, steps: Int32Array): Outcome {
     const { operations } = this.#space.engine.parts;
     const others: number[] = [];
     let after = record;
@@ -354,7 +358,7 @@ export class UntakenSteps {
     return { after, written, others: others.join(), answers: this.#answersIn(steps, cell, message) };
   }
 
-  #answersIn(steps: Int32Array, cell: Cell, received: number): number[] | null {
+  #answersIn(steps: Int32Array, cell: ComponentSlot, received: number): number[] | null {
     const { operations } = this.#space.engine.parts;
     const { cellAt } = this.#space.sets.components;
     const answers: number[] = [];

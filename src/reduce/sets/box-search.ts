@@ -24,17 +24,17 @@ import { Rounds, type RoundsSetup } from "../rounds/rounds.ts";
 import { BoxSpace, type Watchers } from "./box-space.ts";
 import { BoxStore, NO_BOX } from "./box-store.ts";
 import { Components } from "./components.ts";
-import { type Expanding, Expansion, type Steps } from "./expansion.ts";
+import { BoxExpansion, type Expanding, type StepSelection } from "./expansion.ts";
 import type { Box } from "./local-sets.ts";
 import { AssumptionChanged, Locality } from "./locality.ts";
 import { StepRetracer } from "./retracer.ts";
-import { type Retracer, type StatePath, Witnesses } from "./witnesses.ts";
+import { type Retracer, type StateTrace, Witnesses } from "./witnesses.ts";
 
 /** If this many boxes have had no local step, the ordinary search takes over, because it is faster for each state. */
 const FRUITLESS_MAX = 5000;
 
 /** By the name of a property, constraint or action: the path to its failure; null if that could not be rebuilt. */
-export type FailurePaths = Map<string, StatePath | null>;
+export type FailureTraces = Map<string, StateTrace | null>;
 
 const NEEDS_LASTING: Objection = {
   reason: "needs-lasting-messages",
@@ -54,7 +54,7 @@ export function searchBoxes(
   const { engine } = context;
   const components = new Components(engine.model, rounds?.relaxation ? rounds.definition.network : null);
   const locality = new Locality(engine, components);
-  const paths: FailurePaths = new Map();
+  const paths: FailureTraces = new Map();
   for (;;) {
     const space = new BoxSpace(engine, components, locality, starts[0], watchers);
     const search = new BoxSearch(context, space, rounds && new Rounds(space, rounds, starts), paths);
@@ -85,7 +85,7 @@ function expansionFor(space: BoxSpace, rounds: Rounds | null): [Expanding, Retra
     const lasting = new LastingExpansion(space, rounds, rounds.start);
     return [lasting, new LastingRetracer(space, rounds, lasting)];
   }
-  const expansion = new Expansion(space, rounds);
+  const expansion = new BoxExpansion(space, rounds);
   return [expansion, new StepRetracer(space, expansion)];
 }
 
@@ -94,7 +94,7 @@ export class BoxSearch {
   /** Null if the steps are taken in any order. */
   readonly rounds: Rounds | null;
   readonly store: BoxStore;
-  readonly paths: FailurePaths;
+  readonly paths: FailureTraces;
   readonly #context: WorkerContext;
   readonly #expansion: Expanding;
   /** Null unless the search is relaxed. */
@@ -106,7 +106,7 @@ export class BoxSearch {
   /** The level of this pass. CONTROL.depth also counts those of earlier passes. */
   #level = -1;
 
-  constructor(context: WorkerContext, space: BoxSpace, rounds: Rounds | null, paths: FailurePaths) {
+  constructor(context: WorkerContext, space: BoxSpace, rounds: Rounds | null, paths: FailureTraces) {
     this.#context = context;
     this.space = space;
     this.rounds = rounds;
@@ -182,7 +182,7 @@ export class BoxSearch {
     }
   }
 
-  #expand(index: number, steps: Steps): void {
+  #expand(index: number, steps: StepSelection): void {
     const box = this.store.boxAt(index);
     const seeds = this.#expansion.expand(box, null, steps);
     if (this.#expansion.hasOmittedCompetingStep) this.#queue.pushPostponed(index);
@@ -206,7 +206,7 @@ export class BoxSearch {
   }
 
   /** Keeps a path for each new failure. A relaxed search also keeps waypoints, for goals too. */
-  #keepPaths(pathTo: (finding: string | Check) => StatePath | null): void {
+  #keepPaths(pathTo: (finding: string | Check) => StateTrace | null): void {
     const { findings } = this.#expansion;
     if (findings.size === 0) return;
     const { reporter, options } = this.#context;
@@ -224,7 +224,7 @@ export class BoxSearch {
     findings.clear();
   }
 
-  #keepWaypoints(finding: string | Check, path: StatePath | null): void {
+  #keepWaypoints(finding: string | Check, path: StateTrace | null): void {
     if (!this.rounds?.relaxation) return;
     const { relaxation, renumbering } = this.rounds;
     relaxation.waypoints.set(finding, waypointsOf(path ?? [], renumbering!, relaxation.keptFields));

@@ -2,11 +2,11 @@
 
 import type { Engine } from "../../engine/engine.ts";
 import { STATS, statsOf } from "../../engine/store/memory.ts";
-import type { Growth } from "../advice/growth.ts";
+import type { EndlessGrowth } from "../advice/growth.ts";
 import type { Slowness } from "../advice/slowness.ts";
 import type { PropertyReads } from "../rounds/property-reads.ts";
 import { BoxTrees } from "./box-trees.ts";
-import { Changes } from "./changes.ts";
+import { LocalWrites } from "./changes.ts";
 import type { Components } from "./components.ts";
 import { LocalSets } from "./local-sets.ts";
 import type { Locality } from "./locality.ts";
@@ -19,7 +19,7 @@ export const STATE_SLOTS = 1024;
 export interface Watchers {
   /** Gets the size and level of the search before each expansion. It throws an objection if another search should take over. */
   readonly onSize?: (boxCount: number, level: number) => void;
-  readonly growth: Growth;
+  readonly growth: EndlessGrowth;
   readonly slowness: Slowness;
   /** Null unless rounds apply, or a property has prevented them. */
   readonly propertyReads: PropertyReads | null;
@@ -30,7 +30,7 @@ export class BoxSpace {
   readonly engine: Engine;
   readonly locality: Locality;
   readonly sets: LocalSets;
-  readonly changes: Changes;
+  readonly changes: LocalWrites;
   readonly outboxes: Outboxes;
   readonly trees: BoxTrees;
   /** See STATS. The counters of states count boxes. */
@@ -48,7 +48,7 @@ export class BoxSpace {
     this.engine = engine;
     this.locality = locality;
     this.sets = new LocalSets(engine.parts, components);
-    this.changes = new Changes(engine, this.sets, start);
+    this.changes = new LocalWrites(engine, this.sets, start);
     this.outboxes = new Outboxes(engine, this.sets, this.changes);
     this.trees = new BoxTrees(engine, this.sets, this.outboxes, locality);
     this.stats = statsOf(engine.memory, 0);

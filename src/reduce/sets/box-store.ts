@@ -13,7 +13,7 @@ import type { Renaming } from "../../engine/symmetry/renamings.ts";
 import type { BoxRenamings } from "../rounds/compact/box-renamings.ts";
 import type { BoxSpace } from "./box-space.ts";
 import { CENTRE } from "./components.ts";
-import { Budgets } from "./dominance/budgets.ts";
+import { BudgetSubsumption } from "./dominance/budgets.ts";
 import { Dominance } from "./dominance/dominance.ts";
 import { FILTER_WORDS, SKETCH, Sketches } from "./dominance/sketches.ts";
 import { type Box, type LocalSets, NONE } from "./local-sets.ts";
@@ -32,7 +32,7 @@ const ROW = { filter: 0, parent: FILTER_WORDS, centre: FILTER_WORDS + 1, sets: F
 
 export class BoxStore {
   count = 0;
-  readonly #budgets: Budgets;
+  readonly #budgets: BudgetSubsumption;
   readonly #sets: LocalSets;
   readonly #sketches: Sketches;
   readonly #dominance: Dominance;
@@ -51,7 +51,7 @@ export class BoxStore {
 
   constructor(space: BoxSpace) {
     const { engine, sets } = space;
-    this.#budgets = new Budgets(space);
+    this.#budgets = new BudgetSubsumption(space);
     this.#sets = sets;
     this.#sketches = new Sketches(engine, sets);
     this.#dominance = new Dominance(engine.model, engine.parts, sets, this.#sketches);

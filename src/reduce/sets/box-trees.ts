@@ -9,19 +9,19 @@
 import { assert } from "../../base/assert.ts";
 import type { Engine } from "../../engine/engine.ts";
 import { type FieldMask, positionsOf } from "./field-mask.ts";
-import type { Box, LocalSets, View } from "./local-sets.ts";
+import type { Box, LocalSets, SlotView } from "./local-sets.ts";
 import type { Locality } from "./locality.ts";
 import type { Outboxes } from "./outboxes.ts";
 import { ABSENT, PairMap } from "./tables.ts";
 
 /** An evaluation in one state. The result must be the same in every state that agrees with it on the reads. */
 export interface LeafEvaluation<Leaf> {
-  readonly reads: readonly View[];
+  readonly reads: readonly SlotView[];
   /** Gets all reads on the path to the leaf, which may be more than `reads`. */
-  readonly leaf: (reads: readonly View[]) => Leaf;
+  readonly leaf: (reads: readonly SlotView[]) => Leaf;
 }
 
-export interface Tree<Leaf> {
+export interface BoxTree<Leaf> {
   readonly root: TreeNode<Leaf>;
   readonly evaluate: (state: Int32Array) => LeafEvaluation<Leaf>;
   readonly isWanted: ((part: Box) => boolean) | null;
@@ -31,7 +31,7 @@ export interface Tree<Leaf> {
 interface TreeNode<Leaf> {
   readonly id: number;
   readonly parent: TreeNode<Leaf> | null;
-  read: View | null;
+  read: SlotView | null;
   leaf: Leaf | undefined;
   /** The first child and its value. Most nodes have no other. */
   first: TreeNode<Leaf> | null;
@@ -56,16 +56,16 @@ export class BoxTrees {
     this.#readCounts = new Float64Array(sets.components.count);
   }
 
-  tree<Leaf>(evaluate: Tree<Leaf>["evaluate"], isWanted: Tree<Leaf>["isWanted"] = null): Tree<Leaf> {
+  tree<Leaf>(evaluate: BoxTree<Leaf>["evaluate"], isWanted: BoxTree<Leaf>["isWanted"] = null): BoxTree<Leaf> {
     return { root: this.#node<Leaf>(null), evaluate, isWanted };
   }
 
   /** Returns the view of a slot's value, or of one of its fields. */
-  view(slot: number, field = -1): View {
+  view(slot: number, field = -1): SlotView {
     return this.#sets.view(this.#sets.components.cellAt[slot], field);
   }
 
-  views(slot: number, fields: FieldMask): View[] {
+  views(slot: number, fields: FieldMask): SlotView[] {
     return positionsOf(fields).map((field) => this.view(slot, field));
   }
 
@@ -81,7 +81,7 @@ export class BoxTrees {
    * Calls `visit` for each result. The box then has the states with that result; it is restored afterwards. The walk skips
    * the parts of the box that the tree's `isWanted` refuses.
    */
-  walk<Leaf>(tree: Tree<Leaf>, box: Box, visit: (leaf: Leaf) => void): void {
+  walk<Leaf>(tree: BoxTree<Leaf>, box: Box, visit: (leaf: Leaf) => void): void {
     this.#walkFrom(tree.root, tree, box, visit);
   }
 
@@ -89,7 +89,7 @@ export class BoxTrees {
    * Returns the result for the first members of the sets; null if the function makes a read that `isAllowed` refuses.
    * `isAllowed` must refuse the links that have an outbox.
    */
-  follow<Leaf>(tree: Tree<Leaf>, box: Box, isAllowed: (read: View) => boolean): Leaf | null {
+  follow<Leaf>(tree: BoxTree<Leaf>, box: Box, isAllowed: (read: SlotView) => boolean): Leaf | null {
     for (let node = tree.root; ;) {
       if (node.read === null && node.leaf === undefined) this.#extend(node, tree, box);
       const { read } = node;
@@ -108,7 +108,7 @@ export class BoxTrees {
     tree.refresh();
   }
 
-  #walkFrom<Leaf>(node: TreeNode<Leaf>, tree: Tree<Leaf>, box: Box, visit: (leaf: Leaf) => void): void {
+  #walkFrom<Leaf>(node: TreeNode<Leaf>, tree: BoxTree<Leaf>, box: Box, visit: (leaf: Leaf) => void): void {
     if (node.read === null && node.leaf === undefined) this.#extend(node, tree, box);
     if (node.read === null) return visit(node.leaf!);
     const outbox = this.#sets.components.outboxAt[node.read.cell.slot];
@@ -117,7 +117,7 @@ export class BoxTrees {
     this.#outboxes.flush(box, outbox, () => this.#branch(node, tree, box, visit));
   }
 
-  #branch<Leaf>(node: TreeNode<Leaf>, tree: Tree<Leaf>, box: Box, visit: (leaf: Leaf) => void): void {
+  #branch<Leaf>(node: TreeNode<Leaf>, tree: BoxTree<Leaf>, box: Box, visit: (leaf: Leaf) => void): void {
     const sets = this.#sets;
     const read = node.read!;
     const { component } = read.cell;
@@ -135,12 +135,12 @@ export class BoxTrees {
   }
 
   /** Adds the path of one state of the box below a node. */
-  #extend<Leaf>(from: TreeNode<Leaf>, tree: Tree<Leaf>, box: Box): void {
+  #extend<Leaf>(from: TreeNode<Leaf>, tree: BoxTree<Leaf>, box: Box): void {
     this.makeRoom();
     const state = this.#outboxes.stateOf(box);
     const { reads, leaf } = tree.evaluate(state);
     this.#locality.noteReads(reads);
-    const path: View[] = [];
+    const path: SlotView[] = [];
     for (let above = from.parent; above !== null; above = above.parent) path.push(above.read!);
     let node = from;
     for (const read of reads) {

@@ -6,51 +6,51 @@ import type { Instance } from "../../engine/evaluation/instances.ts";
 import type { StepLabel } from "../../engine/evaluation/step-label.ts";
 import { EMPTY_LINK } from "../../engine/parts/part-values.ts";
 import type { BoxSpace } from "./box-space.ts";
-import type { LeafEvaluation, Tree } from "./box-trees.ts";
-import type { Write } from "./changes.ts";
-import { CENTRE, type Cell } from "./components.ts";
+import type { BoxTree, LeafEvaluation } from "./box-trees.ts";
+import type { LocalWrite } from "./changes.ts";
+import { CENTRE, type ComponentSlot } from "./components.ts";
 import { type EvaluatedRow, evaluatedRow } from "./evaluated-row.ts";
-import type { Mapping, View } from "./local-sets.ts";
-import type { Pending } from "./outboxes.ts";
+import type { LocalFunction, SlotView } from "./local-sets.ts";
+import type { OutboxMessage } from "./outboxes.ts";
 import { ABSENT, PairMap, Rows } from "./tables.ts";
 
-export interface Call {
+export interface BoxCall {
   readonly id: number;
   readonly instance: Instance;
   /** -1 if the action receives none. */
   readonly message: number;
-  readonly tree: Tree<Evaluation>;
+  readonly tree: BoxTree<CallEvaluation>;
 }
 
-export interface Evaluation {
-  readonly outcomes: readonly Outcome[];
+export interface CallEvaluation {
+  readonly outcomes: readonly CallOutcome[];
   readonly threw: boolean;
 }
 
-export interface Outcome {
-  readonly effect: Effect;
+export interface CallOutcome {
+  readonly effect: CallEffect;
   /** Whether the step is local, provided that the message was in the inbox. */
   readonly isLocal: boolean;
 }
 
 /** The writes of an outcome. Outcomes of one action that make the same writes share it, unless they have labels. */
-export interface Effect {
+export interface CallEffect {
   readonly id: number;
   readonly action: number;
   readonly label: StepLabel | null;
   /** See `CompiledOutcome.steps`. */
   readonly steps: Int32Array;
   /** The writes to budgets. They decide first whether the step is possible. */
-  readonly spends: readonly Write[];
+  readonly spends: readonly LocalWrite[];
   /** The outboxes that must be flushed before `changes` apply. */
-  readonly flushed: readonly Cell[];
+  readonly flushed: readonly ComponentSlot[];
   /** One mapping for each component that a global step changes. Those that may refuse the step come first. */
-  readonly changes: readonly Mapping[];
+  readonly changes: readonly LocalFunction[];
   /**
    * The mapping of a local step, which sends into outboxes; null if the writes do not allow one. If an action writes
    * nothing, the mapping names the centre, and fits any node.
    */
-  readonly localChange: Mapping | null;
+  readonly localChange: LocalFunction | null;
 }
 
 /** A write of an action to a slot. `isTaking`: it removes the delivered message, which is in the inbox. */
@@ -61,30 +61,30 @@ interface SlotWrite {
 }
 
 /** Lets the rounds watch the evaluations of actions. */
-export interface CallWatcher {
+export interface BoxCallWatcher {
   /** Replaces `evaluatedRow`. */
-  evaluate(call: Call, state: Int32Array): EvaluatedRow;
+  evaluate(call: BoxCall, state: Int32Array): EvaluatedRow;
   /** Gets each new evaluation, with all reads on the path to it. */
-  admit(call: Call, effects: readonly Effect[], reads: readonly View[]): void;
+  admit(call: BoxCall, effects: readonly CallEffect[], reads: readonly SlotView[]): void;
 }
 
-export class Calls {
-  readonly all: Call[] = [];
+export class BoxCalls {
+  readonly all: BoxCall[] = [];
   /** The calls that receive no message. */
-  readonly spontaneous: readonly Call[];
+  readonly spontaneous: readonly BoxCall[];
   readonly #engine: Engine;
   readonly #space: BoxSpace;
-  readonly #watcher: CallWatcher | null;
+  readonly #watcher: BoxCallWatcher | null;
   readonly #callIds = new PairMap();
   /** By slot and content of its inbox: an index of `#deliveries`. */
   readonly #deliveryIds = new PairMap();
-  readonly #deliveries: (readonly Call[])[] = [];
-  readonly #ofPending: (readonly Call[])[] = [];
+  readonly #deliveries: (readonly BoxCall[])[] = [];
+  readonly #ofPending: (readonly BoxCall[])[] = [];
   readonly #effectKeys = new Rows();
-  readonly #effects: Effect[] = [];
+  readonly #effects: CallEffect[] = [];
   #effectCount = 0;
 
-  constructor(space: BoxSpace, watcher: CallWatcher | null) {
+  constructor(space: BoxSpace, watcher: BoxCallWatcher | null) {
     this.#watcher = watcher;
     this.#engine = space.engine;
     this.#space = space;
@@ -93,7 +93,7 @@ export class Calls {
   }
 
   /** Returns the calls that receive from an inbox with this content. */
-  deliveries(slot: number, part: number): readonly Call[] {
+  deliveries(slot: number, part: number): readonly BoxCall[] {
     const known = this.#deliveryIds.get(slot, part);
     if (known !== ABSENT) return this.#deliveries[known];
     const { transitions, model } = this.#engine;
@@ -109,7 +109,7 @@ export class Calls {
   }
 
   /** Returns the calls that receive a message from an outbox. */
-  receiving({ id, slot, message }: Pending): readonly Call[] {
+  receiving({ id, slot, message }: OutboxMessage): readonly BoxCall[] {
     const { changes, outboxes } = this.#space;
     this.#ofPending[id] ??= this.deliveries(
       slot,
@@ -118,11 +118,11 @@ export class Calls {
     return this.#ofPending[id];
   }
 
-  #call(instance: Instance, message: number): Call {
+  #call(instance: Instance, message: number): BoxCall {
     const known = this.#callIds.get(instance.ordinal, message);
     if (known !== ABSENT) return this.all[known];
     const id = this.#callIds.set(instance.ordinal, message, this.all.length);
-    const call: Call = {
+    const call: BoxCall = {
       id,
       instance,
       message,
@@ -132,7 +132,7 @@ export class Calls {
     return call;
   }
 
-  #evaluate(call: Call, state: Int32Array): LeafEvaluation<Evaluation> {
+  #evaluate(call: BoxCall, state: Int32Array): LeafEvaluation<CallEvaluation> {
     const { instance, message } = call;
     const { transitions } = this.#engine;
     const { reads, writes, threw } =
@@ -147,31 +147,31 @@ export class Calls {
     return { reads, leaf: (path) => ({ outcomes: this.#outcomes(call, effects, path), threw }) };
   }
 
-  #outcomes(call: Call, effects: readonly Effect[], reads: readonly View[]): Outcome[] {
+  #outcomes(call: BoxCall, effects: readonly CallEffect[], reads: readonly SlotView[]): CallOutcome[] {
     this.#watcher?.admit(call, effects, reads);
     return effects.map((effect) => ({ effect, isLocal: this.#isLocal(effect, reads) }));
   }
 
-  #isLocal({ localChange }: Effect, reads: readonly View[]): boolean {
+  #isLocal({ localChange }: CallEffect, reads: readonly SlotView[]): boolean {
     if (localChange === null) return false;
     const used = [localChange.component, ...reads.map(({ cell }) => cell.component)];
     const node = used.find((component) => component !== CENTRE);
     return node !== undefined && this.#space.locality.admits(node, reads);
   }
 
-  #sharedEffect(call: Call, steps: Int32Array): Effect {
+  #sharedEffect(call: BoxCall, steps: Int32Array): CallEffect {
     const key = this.#effectKeys.intern([call.id, ...steps]);
     this.#effects[key] ??= this.#effect(call, steps, null);
     return this.#effects[key];
   }
 
-  #effect(call: Call, steps: Int32Array, label: StepLabel | null): Effect {
+  #effect(call: BoxCall, steps: Int32Array, label: StepLabel | null): CallEffect {
     const { transitions, parts } = this.#engine;
     const { action } = call.instance;
     const all = this.#writesOf(call, steps);
     const { writes, flushed } = this.#globalWrites(all);
-    const isSpend = ({ cell }: Write): boolean => transitions.isBudget[cell.slot] === 1;
-    const mayRefuse = (group: readonly Write[]): number =>
+    const isSpend = ({ cell }: LocalWrite): boolean => transitions.isBudget[cell.slot] === 1;
+    const mayRefuse = (group: readonly LocalWrite[]): number =>
       Number(group.some(({ code }) => code >= 0 && parts.operations.mayRefuse(code)));
     const changes = groups(writes, ({ cell }) => cell.component)
       .sort((a, b) => mayRefuse(b) - mayRefuse(a))
@@ -188,7 +188,7 @@ export class Calls {
     };
   }
 
-  #writesOf({ instance, message }: Call, steps: Int32Array): SlotWrite[] {
+  #writesOf({ instance, message }: BoxCall, steps: Int32Array): SlotWrite[] {
     const { operations } = this.#engine.parts;
     const writes: SlotWrite[] = [];
     for (let at = 0; at < steps.length; at += 2) {
@@ -204,11 +204,11 @@ export class Calls {
   }
 
   /** A global step writes to inboxes. If the content of an outbox could matter to a write, that outbox is flushed. */
-  #globalWrites(all: readonly SlotWrite[]): { writes: Write[]; flushed: Cell[] } {
+  #globalWrites(all: readonly SlotWrite[]): { writes: LocalWrite[]; flushed: ComponentSlot[] } {
     const { cellAt, outboxAt } = this.#space.sets.components;
-    const writes: Write[] = [];
-    const flushed = new Set<Cell>();
-    const cleared = new Set<Cell>();
+    const writes: LocalWrite[] = [];
+    const flushed = new Set<ComponentSlot>();
+    const cleared = new Set<ComponentSlot>();
     for (const { slot, code, isTaking } of all) {
       writes.push({ cell: cellAt[slot], code });
       const outbox = outboxAt[slot];
@@ -221,7 +221,7 @@ export class Calls {
     return { writes, flushed: [...flushed] };
   }
 
-  #localChange({ instance }: Call, all: readonly SlotWrite[]): Mapping | null {
+  #localChange({ instance }: BoxCall, all: readonly SlotWrite[]): LocalFunction | null {
     if (instance.slot < 0 && !this.#suitsLocalAction(all)) return null;
     // Without a budget, a duplicate could be local. But a closure would then have every subset of an inbox duplicated.
     if (instance.action.transport?.does === "duplication") return null;
@@ -229,7 +229,7 @@ export class Calls {
     const { cellAt, outboxAt } = sets.components;
     const first = instance.slot < 0 ? all.at(0) : instance;
     const component = first === undefined ? CENTRE : cellAt[first.slot].component;
-    const writes: Write[] = [];
+    const writes: LocalWrite[] = [];
     for (const { slot, code, isTaking } of all) {
       const outbox = isTaking ? null : outboxAt[slot];
       if (outbox !== null && !this.#does(code, "send")) return null;

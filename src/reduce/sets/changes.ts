@@ -3,17 +3,17 @@ import type { Engine } from "../../engine/engine.ts";
 import { EMPTY_LINK } from "../../engine/parts/part-values.ts";
 import { BFS } from "../../search/bfs/control.ts";
 import { copiesIn, expectFewCopies } from "./checks/kept-messages.ts";
-import type { Cell } from "./components.ts";
-import { type LocalSets, type Mapping, NONE } from "./local-sets.ts";
+import type { ComponentSlot } from "./components.ts";
+import { type LocalFunction, type LocalSets, NONE } from "./local-sets.ts";
 import { ABSENT, PairMap, Rows } from "./tables.ts";
 
 /** `code` is an operation, or an assignment; see `CompiledOutcome.steps`. */
-export interface Write {
-  readonly cell: Cell;
+export interface LocalWrite {
+  readonly cell: ComponentSlot;
   readonly code: number;
 }
 
-export class Changes {
+export class LocalWrites {
   /** The most copies of one message that an unordered link has had. */
   copiesMax = 0;
   readonly #engine: Engine;
@@ -21,7 +21,7 @@ export class Changes {
   /** Any state. The audit of `m.ignore` takes the other variables from it. */
   readonly #state: Int32Array;
   readonly #keys = new Rows();
-  readonly #mappings: Mapping[] = [];
+  readonly #mappings: LocalFunction[] = [];
   /** By local state and mapping. */
   readonly #results = new PairMap();
   /** By operation and part. */
@@ -37,7 +37,7 @@ export class Changes {
    * Returns the mapping that makes these writes to one component, and then drops the messages in its inboxes that it
    * ignores. `action` is for the audit's messages.
    */
-  of(writes: readonly Write[], action: string | null): Mapping {
+  of(writes: readonly LocalWrite[], action: string | null): LocalFunction {
     const key = this.#keys.intern(writes.flatMap(({ cell, code }) => [cell.component, cell.position, code]));
     this.#mappings[key] ??= this.#sets.mapping(writes[0].cell.component, (local) => {
       const known = this.#results.get(local, key);
@@ -66,7 +66,7 @@ export class Changes {
       this.copiesMax = Math.max(this.copiesMax, ...copiesIn(this.#engine, variable, part));
   }
 
-  #written(local: number, writes: readonly Write[], action: string | null): number {
+  #written(local: number, writes: readonly LocalWrite[], action: string | null): number {
     const row = this.#sets.locals.list(local);
     for (const { cell, code } of writes) {
       row[cell.position] = this.operate(code, cell.slot, row[cell.position]);

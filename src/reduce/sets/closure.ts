@@ -7,7 +7,7 @@ import { grouped } from "../../base/text/layout.ts";
 import { EMPTY_LINK } from "../../engine/parts/part-values.ts";
 import type { Rounds } from "../rounds/rounds.ts";
 import type { BoxSpace } from "./box-space.ts";
-import type { Call, Calls, Effect } from "./calls.ts";
+import type { BoxCall, BoxCalls, CallEffect } from "./calls.ts";
 import { CENTRE } from "./components.ts";
 import { type Box, NONE } from "./local-sets.ts";
 import { ABSENT, IdMap, PairMap, Rows } from "./tables.ts";
@@ -20,11 +20,11 @@ export const CLOSURE_MAX = 20_000;
 const DEPTH_MAX = 200;
 
 export interface LocalSteps {
-  readonly effects: readonly Effect[];
+  readonly effects: readonly CallEffect[];
   /** For each effect: the local state after it. */
   readonly targets: readonly number[];
   /** The actions of the node, and the deliveries from its inboxes, that may throw or have a global step. */
-  readonly globalCalls: readonly Call[];
+  readonly globalCalls: readonly BoxCall[];
 }
 
 export class Closure {
@@ -33,13 +33,13 @@ export class Closure {
   /** The results of `offersOf`. A row has pairs of the id of a call and a set. */
   readonly offers = new Rows();
   readonly #space: BoxSpace;
-  readonly #calls: Calls;
+  readonly #calls: BoxCalls;
   readonly #rounds: Rounds | null;
   readonly #contexts = new Rows();
   /** By centre and round. */
   readonly #contextIds = new PairMap();
   /** By context and component. */
-  readonly #actions: (readonly (readonly Call[])[])[] = [];
+  readonly #actions: (readonly (readonly BoxCall[])[])[] = [];
   readonly #steps: LocalSteps[] = [];
   // These three are keyed by a local state or a set, and by a context.
   readonly #stepsIds = new PairMap();
@@ -49,7 +49,7 @@ export class Closure {
   readonly #reachedBy = new IdMap();
   #closureCount = 0;
 
-  constructor(space: BoxSpace, calls: Calls, rounds: Rounds | null) {
+  constructor(space: BoxSpace, calls: BoxCalls, rounds: Rounds | null) {
     this.#rounds = rounds;
     this.#space = space;
     this.#calls = calls;
@@ -98,7 +98,7 @@ export class Closure {
     const known = this.#offersOf.get(box[component], context);
     if (known !== ABSENT) return known;
     const { sets } = this.#space;
-    const offering = new Map<Call, number[]>();
+    const offering = new Map<BoxCall, number[]>();
     for (const local of sets.sets.list(box[component]))
       for (const call of this.stepsOf(local, box).globalCalls) {
         const members = offering.get(call);
@@ -121,10 +121,10 @@ export class Closure {
   }
 
   /** Returns the calls without a message that belong to a component. Those of the centre have only global steps. */
-  actionsOf(box: Box, component: number): readonly Call[] {
+  actionsOf(box: Box, component: number): readonly BoxCall[] {
     const context = this.contextOf(box);
     if (this.#actions[context] === undefined) {
-      const actions = box.map((): Call[] => []);
+      const actions = box.map((): BoxCall[] => []);
       for (const call of this.#calls.spontaneous) actions[this.#ownerOf(call, box)].push(call);
       this.#actions[context] = actions;
     }
@@ -135,7 +135,7 @@ export class Closure {
    * A call belongs to the node that it reads first after the guards, or else to the one node that it writes. Both are the
    * same in all states of a context. The call can have no local step of another node.
    */
-  #ownerOf(call: Call, box: Box): number {
+  #ownerOf(call: BoxCall, box: Box): number {
     const { trees, locality } = this.#space;
     let reader = CENTRE;
     const evaluation = trees.follow(call.tree, box, ({ cell }) => {
@@ -151,9 +151,9 @@ export class Closure {
     const { sets, trees, locality } = this.#space;
     const component = sets.componentOf(local);
     const narrowed = box.with(component, sets.singleton(local));
-    const effects: Effect[] = [];
+    const effects: CallEffect[] = [];
     const targets: number[] = [];
-    const globalCalls: Call[] = [];
+    const globalCalls: BoxCall[] = [];
     for (const call of [...this.actionsOf(box, component), ...this.#deliveriesTo(local, component)]) {
       const evaluation = trees.follow(call.tree, narrowed, (read) => locality.mayRead(component, read));
       let isGlobal = evaluation === null || evaluation.threw;
@@ -172,9 +172,9 @@ export class Closure {
     return { effects, targets, globalCalls };
   }
 
-  #deliveriesTo(local: number, component: number): Call[] {
+  #deliveriesTo(local: number, component: number): BoxCall[] {
     const { sets } = this.#space;
-    const calls: Call[] = [];
+    const calls: BoxCall[] = [];
     for (const cell of sets.components.cellsOf[component]) {
       const part = sets.partIn(local, cell);
       if (cell.variable.network !== null && !cell.isOutbox && part !== EMPTY_LINK)

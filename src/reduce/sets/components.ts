@@ -12,7 +12,7 @@ import { type Id, type IdSet, membersOf } from "../../spec/values/ids.ts";
 export const CENTRE = 0;
 export const FIRST_NODE = CENTRE + 1;
 
-export interface Cell {
+export interface ComponentSlot {
   readonly component: number;
   /** The position in the row of a local state. Position 0 has the component. */
   readonly position: number;
@@ -25,19 +25,24 @@ export class Components {
   /** The component after the centre is that of the first node, and so on. */
   readonly nodes: readonly Id[];
   readonly count: number;
-  readonly cellsOf: readonly (readonly Cell[])[];
+  readonly cellsOf: readonly (readonly ComponentSlot[])[];
   /** By slot: its only cell, or the inbox. */
-  readonly cellAt: readonly Cell[];
+  readonly cellAt: readonly ComponentSlot[];
   /** By slot: the outbox, or null. */
-  readonly outboxAt: readonly (Cell | null)[];
+  readonly outboxAt: readonly (ComponentSlot | null)[];
 
   /** `lasting`: a network that gets outboxes whatever its kind is (rounds/relaxed/lasting/post.ts). */
   constructor({ variables }: Model, lasting: StateVariable | null = null) {
     const nodes = nodeSetsOf(variables).flatMap((set) => [...membersOf(set)]);
-    const cellsOf: Cell[][] = Array.from({ length: nodes.length + 1 }, () => []);
-    const cellAt: Cell[] = [];
-    const outboxAt: (Cell | null)[] = [];
-    const add = (component: number, variable: StateVariable, slot: number, isOutbox: boolean): Cell => {
+    const cellsOf: ComponentSlot[][] = Array.from({ length: nodes.length + 1 }, () => []);
+    const cellAt: ComponentSlot[] = [];
+    const outboxAt: (ComponentSlot | null)[] = [];
+    const add = (
+      component: number,
+      variable: StateVariable,
+      slot: number,
+      isOutbox: boolean,
+    ): ComponentSlot => {
       const cell = { component, position: cellsOf[component].length + 1, slot, variable, isOutbox };
       cellsOf[component].push(cell);
       return cell;

@@ -4,11 +4,11 @@ import { ROW } from "../../engine/evaluation/evaluation-tree.ts";
 import type { Instance } from "../../engine/evaluation/instances.ts";
 import { BFS } from "../../search/bfs/control.ts";
 import type { BoxSpace } from "./box-space.ts";
-import type { View } from "./local-sets.ts";
+import type { SlotView } from "./local-sets.ts";
 
 export interface EvaluatedRow {
   /** The reads of the audit count too, so that it gets to see all their values. */
-  readonly reads: readonly View[];
+  readonly reads: readonly SlotView[];
   /** For each outcome: its writes; see `CompiledOutcome.steps`. */
   readonly writes: readonly Int32Array[];
   readonly threw: boolean;
@@ -28,7 +28,7 @@ export function evaluatedRow(
   const { rows } = transitions.trees;
   const boundsHit = rows[start + ROW.boundsHit];
   memory.control[BFS.boundsHit] |= boundsHit;
-  const reads: View[] = [];
+  const reads: SlotView[] = [];
   let at = start + ROW.reads;
   for (const end = at + rows[start + ROW.readCount]; at < end; at++) {
     // See `ActionEvaluations.idAt`.

@@ -5,7 +5,7 @@ import type { Check } from "../../engine/properties/check.ts";
 import { failureOfAction } from "../../search/finding-names.ts";
 import type { Rounds } from "../rounds/rounds.ts";
 import type { BoxSpace } from "./box-space.ts";
-import { type Call, Calls, type Effect } from "./calls.ts";
+import { type BoxCall, BoxCalls, type CallEffect } from "./calls.ts";
 import { StateChecks } from "./checks/state-checks.ts";
 import { StepChecks } from "./checks/step-checks.ts";
 import { Closure } from "./closure.ts";
@@ -14,7 +14,7 @@ import { type Box, type LocalSets, NONE } from "./local-sets.ts";
 import { hashOfPair } from "./tables.ts";
 
 /** The steps that an expansion takes. A competing node enters the open round without a message, like a second candidate. */
-export type Steps = "all" | "ofFirstNode" | "exceptCompeting" | "onlyCompeting";
+export type StepSelection = "all" | "ofFirstNode" | "exceptCompeting" | "onlyCompeting";
 
 /** The part of a search that depends on how a box holds its messages. */
 export interface Expanding {
@@ -24,28 +24,28 @@ export interface Expanding {
   /** See OnFinding. The caller may empty it. */
   readonly findings: Set<string | Check>;
   readonly states: StateChecks;
-  expand(box: Box, whole: Box | null, steps: Steps): Box[];
+  expand(box: Box, whole: Box | null, steps: StepSelection): Box[];
   close(seed: Box, parent: Box | null): void;
 }
 
-export class Expansion implements Expanding {
+export class BoxExpansion implements Expanding {
   hasOmittedCompetingStep = false;
   readonly findings = new Set<string | Check>();
   readonly closure: Closure;
   readonly states: StateChecks;
   readonly #space: BoxSpace;
   readonly #rounds: Rounds | null;
-  readonly #calls: Calls;
+  readonly #calls: BoxCalls;
   readonly #steps: StepChecks;
   /** The round of the box that is expanded. */
   #round = 0;
-  #wanted: Steps = "all";
+  #wanted: StepSelection = "all";
 
   constructor(space: BoxSpace, rounds: Rounds | null) {
     const onFinding = (finding: string | Check): void => void this.findings.add(finding);
     this.#space = space;
     this.#rounds = rounds;
-    this.#calls = new Calls(space, rounds);
+    this.#calls = new BoxCalls(space, rounds);
     this.closure = new Closure(space, this.#calls, rounds);
     this.states = new StateChecks(space, rounds?.readers ?? null, onFinding);
     this.#steps = new StepChecks(space, this.states, onFinding);
@@ -59,7 +59,7 @@ export class Expansion implements Expanding {
    * Checks a box. Returns the seeds: boxes with the states that one global step leads to, within the constraints.
    * `whole`: the stored box, if `box` is a part of one that was expanded before.
    */
-  expand(box: Box, whole: Box | null, steps: Steps = "all"): Box[] {
+  expand(box: Box, whole: Box | null, steps: StepSelection = "all"): Box[] {
     const rounds = this.#rounds;
     this.#wanted = steps;
     this.#round = rounds?.roundOf(box) ?? 0;
@@ -106,7 +106,7 @@ export class Expansion implements Expanding {
   }
 
   /** Takes the steps of a call. `takesAll` is false if the closure has already taken the local ones. */
-  #take(call: Call, box: Box, takesAll: boolean, seeds: Box[]): void {
+  #take(call: BoxCall, box: Box, takesAll: boolean, seeds: Box[]): void {
     if (this.#wanted === "onlyCompeting" && call.message >= 0) return;
     const results: Box[] = [];
     this.#space.trees.walk(call.tree, box, ({ outcomes, threw }) => {
@@ -121,7 +121,7 @@ export class Expansion implements Expanding {
     for (const seed of united(results, this.#space.sets, this.#rounds)) seeds.push(seed);
   }
 
-  #applyInOrder(effect: Effect, box: Box, results: Box[]): void {
+  #applyInOrder(effect: CallEffect, box: Box, results: Box[]): void {
     const rounds = this.#rounds;
     if (rounds === null) return this.#applyFlushed(effect, box, 0, results);
     assert(effect.flushed.length === 0, "no effect needs a flush with rounds", effect.action);
@@ -136,14 +136,14 @@ export class Expansion implements Expanding {
   }
 
   /** Adds the results of an effect to `results`. The first `flushedCount` of its outboxes are already flushed. */
-  #applyFlushed(effect: Effect, box: Box, flushedCount: number, results: Box[]): void {
+  #applyFlushed(effect: CallEffect, box: Box, flushedCount: number, results: Box[]): void {
     if (flushedCount === effect.flushed.length) return this.#apply(effect, box, box.slice(), results);
     const next = (): void => this.#applyFlushed(effect, box, flushedCount + 1, results);
     this.#space.outboxes.flush(box, effect.flushed[flushedCount], next);
   }
 
   /** Makes the changes of an effect to `after`, which stands for the states of `box`. Checks the step and its result. */
-  #apply(effect: Effect, box: Box, after: Box, results: Box[]): void {
+  #apply(effect: CallEffect, box: Box, after: Box, results: Box[]): void {
     for (const change of effect.changes) {
       after[change.component] = this.#space.sets.image(after[change.component], change);
       if (after[change.component] === NONE) return;
@@ -157,7 +157,7 @@ export class Expansion implements Expanding {
 }
 
 /** Tries every budget, so that each one that is too small is reported as reached. A step may spend one several times. */
-export function canPay({ sets, changes }: BoxSpace, { spends }: Effect, box: Box): boolean {
+export function canPay({ sets, changes }: BoxSpace, { spends }: CallEffect, box: Box): boolean {
   if (spends.length === 0) return true;
   const left = sets.locals.list(sets.firstOf(box[CENTRE]));
   for (const { cell, code } of spends)

@@ -6,7 +6,7 @@
 import { assert } from "../../base/assert.ts";
 import type { PartStore } from "../../engine/parts/part-store.ts";
 import type { Renaming } from "../../engine/symmetry/renamings.ts";
-import type { Cell, Components } from "./components.ts";
+import type { ComponentSlot, Components } from "./components.ts";
 import { ABSENT, IdMap, PairMap, Rows } from "./tables.ts";
 
 /** By component: the id of a set. No set is empty, and the set of the centre has one member. */
@@ -16,7 +16,7 @@ export type Box = number[];
 export const NONE = -1;
 
 /** A partial function on the local states of one component. It must always give the same result. */
-export interface Mapping {
+export interface LocalFunction {
   readonly id: number;
   readonly component: number;
   /** Returns a local state, or NONE. */
@@ -24,9 +24,9 @@ export interface Mapping {
 }
 
 /** The part in a cell, or one of its fields. */
-export interface View {
+export interface SlotView {
   readonly id: number;
-  readonly cell: Cell;
+  readonly cell: ComponentSlot;
   /** The position of the field; -1 for the whole part. */
   readonly field: number;
 }
@@ -44,7 +44,7 @@ export class LocalSets {
   readonly #images = new PairMap();
   readonly #splitsOf = new PairMap();
   readonly #unions = new PairMap();
-  readonly #views: View[] = [];
+  readonly #views: SlotView[] = [];
   readonly #viewIds = new PairMap();
   #mappingCount = 0;
 
@@ -53,7 +53,7 @@ export class LocalSets {
     this.components = components;
   }
 
-  partIn(local: number, { position }: Cell): number {
+  partIn(local: number, { position }: ComponentSlot): number {
     return this.locals.at(local, position);
   }
 
@@ -88,12 +88,12 @@ export class LocalSets {
     return this.#unions.set(one, other, this.setOf(this.sets.list(one).concat(this.sets.list(other))));
   }
 
-  mapping(component: number, apply: Mapping["apply"]): Mapping {
+  mapping(component: number, apply: LocalFunction["apply"]): LocalFunction {
     return { id: this.#mappingCount++, component, apply };
   }
 
   /** Returns the set of the results of a mapping, or NONE. */
-  image(set: number, mapping: Mapping): number {
+  image(set: number, mapping: LocalFunction): number {
     const known = this.#images.get(set, mapping.id);
     if (known !== ABSENT) return known;
     this.#expectOf(mapping.component, set);
@@ -118,7 +118,7 @@ export class LocalSets {
     return row;
   }
 
-  view(cell: Cell, field: number): View {
+  view(cell: ComponentSlot, field: number): SlotView {
     const place = 2 * cell.slot + Number(cell.isOutbox);
     if (this.#viewIds.get(place, field) === ABSENT) {
       const id = this.#viewIds.set(place, field, this.#views.length);
@@ -128,16 +128,16 @@ export class LocalSets {
   }
 
   /** Returns the id that a view finds in the part of its cell. */
-  valueIn(part: number, { cell, field }: View): number {
+  valueIn(part: number, { cell, field }: SlotView): number {
     return field < 0 ? part : this.#parts.member(cell.variable.ordinal, part, field);
   }
 
-  valueOf(local: number, view: View): number {
+  valueOf(local: number, view: SlotView): number {
     return this.valueIn(this.partIn(local, view.cell), view);
   }
 
   /** Groups the members of a set by the value of a view. Returns a row of `splits`. */
-  split(set: number, view: View): number {
+  split(set: number, view: SlotView): number {
     const known = this.#splitsOf.get(set, view.id);
     if (known !== ABSENT) return known;
     this.#expectOf(view.cell.component, set);

@@ -9,8 +9,8 @@
 import type { Engine } from "../../engine/engine.ts";
 import { ObjectionError } from "../../engine/objections/objection-error.ts";
 import { unfitSteps } from "../reduce-off.ts";
-import type { Write } from "./changes.ts";
-import { CENTRE, type Cell, type Components } from "./components.ts";
+import type { LocalWrite } from "./changes.ts";
+import { CENTRE, type ComponentSlot, type Components } from "./components.ts";
 import {
   type FieldMask,
   hasField,
@@ -21,7 +21,7 @@ import {
   overlaps,
   unionOf,
 } from "./field-mask.ts";
-import type { View } from "./local-sets.ts";
+import type { SlotView } from "./local-sets.ts";
 
 /** Ends a search whose notion of a local step, an unread budget or a lagging node has changed. */
 export class AssumptionChanged extends Error {
@@ -31,7 +31,7 @@ export class AssumptionChanged extends Error {
 export class Locality {
   readonly guards: number[] = [];
   /** The budgets that no action, property or constraint has read. */
-  readonly unreadBudgets: Set<Cell>;
+  readonly unreadBudgets: Set<ComponentSlot>;
   /** Whether a step that receives no message may be local. */
   admitsActions = true;
   readonly #engine: Engine;
@@ -47,12 +47,12 @@ export class Locality {
   }
 
   /** Whether a local step of a component may make this read. */
-  mayRead(component: number, read: View): boolean {
+  mayRead(component: number, read: SlotView): boolean {
     return this.#isOwn(component, read) || this.guards.includes(read.cell.slot);
   }
 
   /** Whether a local step of a component may make this write. */
-  mayWrite(component: number, { cell, code }: Write): boolean {
+  mayWrite(component: number, { cell, code }: LocalWrite): boolean {
     if (cell.component !== component) return false;
     const read = this.#constrained[cell.variable.ordinal];
     if (read === NO_FIELDS) return true;
@@ -61,7 +61,7 @@ export class Locality {
   }
 
   /** Whether a step with local writes is local. Throws an AssumptionChanged if more guards make it so. */
-  admits(component: number, reads: readonly View[]): boolean {
+  admits(component: number, reads: readonly SlotView[]): boolean {
     const others = reads.filter((read) => !this.mayRead(component, read));
     if (others.length === 0) return true;
     if (others.some(({ cell }) => cell.component !== CENTRE)) return false;
@@ -70,7 +70,7 @@ export class Locality {
   }
 
   /** Throws an AssumptionChanged if the spec has read a budget for the first time. */
-  noteReads(reads: readonly View[]): void {
+  noteReads(reads: readonly SlotView[]): void {
     const { size } = this.unreadBudgets;
     for (const { cell } of reads) this.unreadBudgets.delete(cell);
     if (this.unreadBudgets.size < size) throw new AssumptionChanged();
@@ -84,7 +84,7 @@ export class Locality {
   }
 
   /** Throws an AssumptionChanged if a constraint has read a field of a node for the first time. */
-  noteConstraint(name: string, reads: readonly View[]): void {
+  noteConstraint(name: string, reads: readonly SlotView[]): void {
     let hasGrown = false;
     for (const { cell, field } of reads) {
       const { ordinal, network } = cell.variable;
@@ -97,7 +97,7 @@ export class Locality {
     if (hasGrown) throw new AssumptionChanged();
   }
 
-  #isOwn(component: number, { cell }: View): boolean {
+  #isOwn(component: number, { cell }: SlotView): boolean {
     return cell.component === component && this.#components.outboxAt[cell.slot] === null;
   }
 }

@@ -5,36 +5,36 @@
 import type { Engine } from "../../engine/engine.ts";
 import { CODES } from "../../engine/parts/operations.ts";
 import { EMPTY_LINK } from "../../engine/parts/part-values.ts";
-import type { Changes } from "./changes.ts";
-import { CENTRE, type Cell } from "./components.ts";
-import { type Box, type LocalSets, type Mapping, NONE } from "./local-sets.ts";
+import type { LocalWrites } from "./changes.ts";
+import { CENTRE, type ComponentSlot } from "./components.ts";
+import { type Box, type LocalFunction, type LocalSets, NONE } from "./local-sets.ts";
 import { ABSENT, IdMap, PairMap, Rows } from "./tables.ts";
 
 const SEND = CODES.indexOf("send");
 const REMOVE = CODES.indexOf("remove");
 
 /** A message that some outbox has held, with its mappings. */
-export interface Pending {
+export interface OutboxMessage {
   readonly id: number;
   readonly slot: number;
   readonly message: number;
   /** For the sender: removes the message, if the outbox has it and, on a FIFO link, begins with it. */
-  readonly take: Mapping;
+  readonly take: LocalFunction;
   /** For the sender: removes all copies. */
-  readonly drop: Mapping;
+  readonly drop: LocalFunction;
   /** For the receiver: adds the message to the inbox, if it can be delivered next and is not ignored. */
-  readonly put: Mapping;
+  readonly put: LocalFunction;
   /** For the receiver: keeps the local states that do not ignore the message. */
-  readonly heeding: Mapping;
+  readonly heeding: LocalFunction;
   /** For the receiver on a FIFO link: keeps the local states that ignore the message and have an empty inbox. */
-  readonly passing: Mapping | null;
+  readonly passing: LocalFunction | null;
 }
 
 export class Outboxes {
   readonly #engine: Engine;
   readonly #sets: LocalSets;
-  readonly #changes: Changes;
-  readonly #pending: Pending[] = [];
+  readonly #changes: LocalWrites;
+  readonly #pending: OutboxMessage[] = [];
   readonly #pendingIds = new PairMap();
   /** Lists of ids of `#pending`, and the list of each local state and each set. */
   readonly #lists = new Rows();
@@ -42,9 +42,9 @@ export class Outboxes {
   readonly #listOfSet = new IdMap();
   /** By slot and content of its outbox: the index of two mappings, which empty the outbox and fill the inbox. */
   readonly #moveIds = new PairMap();
-  readonly #moves: (readonly [Mapping, Mapping])[] = [];
+  readonly #moves: (readonly [LocalFunction, LocalFunction])[] = [];
 
-  constructor(engine: Engine, sets: LocalSets, changes: Changes) {
+  constructor(engine: Engine, sets: LocalSets, changes: LocalWrites) {
     this.#engine = engine;
     this.#sets = sets;
     this.#changes = changes;
@@ -91,7 +91,7 @@ export class Outboxes {
   }
 
   /** Empties an outbox into its inbox. Calls `visit` for each content of the outbox, and restores the box afterwards. */
-  flush(box: Box, outbox: Cell, visit: () => void): void {
+  flush(box: Box, outbox: ComponentSlot, visit: () => void): void {
     const sets = this.#sets;
     const receiver = sets.components.cellAt[outbox.slot].component;
     const senders = box[outbox.component];
@@ -116,13 +116,13 @@ export class Outboxes {
    * Calls `visit` for each message in an outbox that can be delivered next. The box then has the states in which that is
    * so, and the message is in the inbox. The box is restored afterwards.
    */
-  forEachNext(box: Box, visit: (pending: Pending) => void): void {
+  forEachNext(box: Box, visit: (pending: OutboxMessage) => void): void {
     for (let sender = CENTRE + 1; sender < box.length; sender++)
       for (const id of this.#lists.list(this.#listOf(box[sender])))
         this.#bring(box, this.#pending[id], visit);
   }
 
-  #bring(box: Box, pending: Pending, visit: (pending: Pending) => void): void {
+  #bring(box: Box, pending: OutboxMessage, visit: (pending: OutboxMessage) => void): void {
     const sets = this.#sets;
     const { take, put, passing, slot } = pending;
     const senders = box[take.component];
@@ -176,7 +176,7 @@ export class Outboxes {
     return this.#listOfLocal.set(local, this.#lists.intern(ids));
   }
 
-  #pendingId(outbox: Cell, message: number): number {
+  #pendingId(outbox: ComponentSlot, message: number): number {
     const known = this.#pendingIds.get(outbox.slot, message);
     if (known !== ABSENT) return known;
     const id = this.#pendingIds.set(outbox.slot, message, this.#pending.length);
@@ -186,7 +186,7 @@ export class Outboxes {
     return id;
   }
 
-  #senderMappings(outbox: Cell, message: number): Pick<Pending, "take" | "drop"> {
+  #senderMappings(outbox: ComponentSlot, message: number): Pick<OutboxMessage, "take" | "drop"> {
     const sets = this.#sets;
     const { parts } = this.#engine;
     const { component, slot, variable } = outbox;
@@ -209,7 +209,7 @@ export class Outboxes {
     };
   }
 
-  #receiverMappings(slot: number, message: number): Pick<Pending, "put" | "heeding" | "passing"> {
+  #receiverMappings(slot: number, message: number): Pick<OutboxMessage, "put" | "heeding" | "passing"> {
     const sets = this.#sets;
     const { ignored } = this.#engine;
     const { cellAt } = sets.components;
@@ -221,7 +221,7 @@ export class Outboxes {
         ignored.isIgnored(link, message, sets.partIn(local, cellAt[link.receiver])),
       );
     const isNext = (local: number): boolean => !isFifo || sets.partIn(local, inbox) === EMPTY_LINK;
-    const mapping = (apply: Mapping["apply"]): Mapping => sets.mapping(inbox.component, apply);
+    const mapping = (apply: LocalFunction["apply"]): LocalFunction => sets.mapping(inbox.component, apply);
     return {
       put: mapping((local) => (isNext(local) && !ignores(local) ? send.apply(local) : NONE)),
       heeding: mapping((local) => (ignores(local) ? NONE : local)),
@@ -229,7 +229,7 @@ export class Outboxes {
     };
   }
 
-  #moveOf(outbox: Cell, held: number): readonly [Mapping, Mapping] {
+  #moveOf(outbox: ComponentSlot, held: number): readonly [LocalFunction, LocalFunction] {
     const { slot } = outbox;
     const known = this.#moveIds.get(slot, held);
     if (known !== ABSENT) return this.#moves[known];
@@ -245,7 +245,7 @@ export class Outboxes {
   }
 
   /** Returns the messages of a link in their order, once for each copy. */
-  messagesIn({ variable }: Cell, part: number): number[] {
+  messagesIn({ variable }: ComponentSlot, part: number): number[] {
     const { parts } = this.#engine;
     const words = parts.content(parts.kinds[variable.ordinal], part);
     if (variable.role === "channel") return words;

@@ -2,15 +2,15 @@
 import type { Check } from "../../engine/properties/check.ts";
 import type { BoxSpace } from "./box-space.ts";
 import { CENTRE } from "./components.ts";
-import type { Expansion } from "./expansion.ts";
+import type { BoxExpansion } from "./expansion.ts";
 import { type Box, NONE } from "./local-sets.ts";
-import { narrowed, type RetracedPath, type Retracer } from "./witnesses.ts";
+import { narrowed, type RebuiltTrace, type Retracer } from "./witnesses.ts";
 
 export class StepRetracer implements Retracer {
   readonly #space: BoxSpace;
-  readonly #expansion: Expansion;
+  readonly #expansion: BoxExpansion;
 
-  constructor(space: BoxSpace, expansion: Expansion) {
+  constructor(space: BoxSpace, expansion: BoxExpansion) {
     this.#space = space;
     this.#expansion = expansion;
   }
@@ -28,7 +28,7 @@ export class StepRetracer implements Retracer {
     return this.#route(starts, target);
   }
 
-  back(parent: Box, target: Box): RetracedPath | null {
+  back(parent: Box, target: Box): RebuiltTrace | null {
     const routeFrom = (box: Box): Box[] | null => this.#route(this.#expansion.expand(box, parent), target);
     const source = narrowed(this.#space.sets, parent, (box) => routeFrom(box) !== null);
     const route = routeFrom(source);

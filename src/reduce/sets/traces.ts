@@ -15,11 +15,11 @@ import { engineMemory } from "../../walks/model-subject.ts";
 import { ModelSystem } from "../../walks/model-system.ts";
 import { Random } from "../../walks/random.ts";
 import { Shrinker } from "../../walks/shrink.ts";
-import type { Path, Step } from "../../walks/system.ts";
+import type { WalkStep, WalkTrace } from "../../walks/system.ts";
 import { RealSearch } from "../rounds/confirm/real-search.ts";
 import type { BoxSearch } from "./box-search.ts";
 import { ABSENT, PairMap } from "./tables.ts";
-import type { StatePath } from "./witnesses.ts";
+import type { StateTrace } from "./witnesses.ts";
 
 /** The seed of the shrinker, and of the hashes that guide the search. */
 const SEED = 1;
@@ -72,7 +72,7 @@ export function goalsOf({ model }: Engine): string[] {
 }
 
 /** Shrinks a path, and returns the hashes of its states. */
-export function hashesAlong(path: Path<Ids>, system: ModelSystem, context: WorkerContext): number[] {
+export function hashesAlong(path: WalkTrace<Ids>, system: ModelSystem, context: WorkerContext): number[] {
   const shrinker = new Shrinker(system, new Random(SEED, 0), () => context.mustStop);
   // With rounds, the real states may lack the failure.
   const { start, steps } = path.failure === null ? path : shrinker.shrunk(path);
@@ -95,7 +95,11 @@ export function guidedProgram(
   return program;
 }
 
-function replayedIn(system: ModelSystem, search: BoxSearch, states: StatePath | null): Path<Ids> | null {
+function replayedIn(
+  system: ModelSystem,
+  search: BoxSearch,
+  states: StateTrace | null,
+): WalkTrace<Ids> | null {
   if (states === null) return null;
   const renumbering = search.rounds?.renumbering;
   // Closing a round is no step. A real node lags by at most one round for each closing.
@@ -109,7 +113,7 @@ function confirmed(
   search: BoxSearch,
   name: string,
   context: WorkerContext,
-): Path<Ids> | null {
+): WalkTrace<Ids> | null {
   const { isLasting, waypoints } = search.rounds!.relaxation!;
   const path = isLasting ? null : replayedIn(system, search, search.paths.get(name) ?? null);
   if (path?.failure != null) return path;
@@ -157,13 +161,13 @@ function matcher({ space, rounds }: BoxSearch, replaying: Engine): Matches {
  */
 function replayed(
   system: ModelSystem,
-  states: StatePath,
+  states: StateTrace,
   matches: Matches,
   repeatsMax: number,
-): Path<Ids> | null {
+): WalkTrace<Ids> | null {
   const start = system.starts.findIndex((state) => matches(states[0], state));
   if (start < 0) return null;
-  const steps: Step<Ids>[] = [];
+  const steps: WalkStep<Ids>[] = [];
   if (system.startFailures[start] !== null) return { start, steps, failure: system.startFailures[start] };
   for (let next = 1; next <= states.length; next++) {
     const state = steps.at(-1)?.to ?? system.starts[start];
@@ -185,10 +189,10 @@ function replayed(
 /** Returns one of the possible steps, and as many repetitions of it as lead to a wanted state; or null. */
 function shortestRun(
   system: ModelSystem,
-  possible: readonly Step<Ids>[],
+  possible: readonly WalkStep<Ids>[],
   isWanted: (state: Ids) => boolean,
   repeatsMax: number,
-): Step<Ids>[] | null {
+): WalkStep<Ids>[] | null {
   let runs = possible.map((step) => [step]);
   for (let repeats = 0; ; repeats++) {
     const found = runs.find((run) => isWanted(run[repeats].to));

@@ -16,10 +16,10 @@ import type { Box, LocalSets } from "./local-sets.ts";
  * Begins with an initial state. The failure is in the last state, or in a step from it. The path is empty if the failure
  * is found in an initial state before it is stored.
  */
-export type StatePath = readonly Int32Array[];
+export type StateTrace = readonly Int32Array[];
 
 /** A state of a parent, and the states after it up to a state of its child. */
-export interface RetracedPath {
+export interface RebuiltTrace {
   readonly source: Box;
   readonly route: readonly Box[];
 }
@@ -30,7 +30,7 @@ export interface Retracer {
   stateWith(finding: string | Check, box: Box): Box;
   fromStart(starts: readonly Box[], target: Box): readonly Box[] | null;
   /** `target` is a state of `child`, which has the names of its parent. */
-  back(parent: Box, target: Box, child: Box): RetracedPath | null;
+  back(parent: Box, target: Box, child: Box): RebuiltTrace | null;
 }
 
 export class Witnesses {
@@ -49,7 +49,7 @@ export class Witnesses {
   }
 
   /** Returns the path to a failure that the expansion of a box has found. Only a wrong `m.ignore` can make it null. */
-  pathTo(finding: string | Check, index: number): StatePath | null {
+  pathTo(finding: string | Check, index: number): StateTrace | null {
     const { stats } = this.#space;
     const counts = stats.slice();
     const path = this.#pathTo(finding, index);
@@ -57,7 +57,7 @@ export class Witnesses {
     return path;
   }
 
-  #pathTo(finding: string | Check, index: number): StatePath | null {
+  #pathTo(finding: string | Check, index: number): StateTrace | null {
     const store = this.#store;
     let path: Box[] = [];
     let target = this.#retracer.stateWith(finding, store.boxAt(index));

@@ -16,7 +16,7 @@ import { resizedInWords } from "../text/simulation-text.ts";
 import { outcomeOf, summaryOf } from "../text/summary.ts";
 import { headline } from "../text/trace-text.ts";
 import { packSnapshot } from "./packed-page-data.ts";
-import type { ShownTrace, Snapshot, Subject } from "./page-data.ts";
+import type { PageHeader, ShownTrace, Snapshot } from "./page-data.ts";
 import type { ReportInput } from "./report-input.ts";
 
 /** Returns a page with all counterexamples of a run, or with the verdict if there are none. */
@@ -113,7 +113,7 @@ function snapshotOf(input: ReportInput): Snapshot {
   };
 }
 
-function factsOfSearch({ result }: ReportInput): Subject["facts"] {
+function factsOfSearch({ result }: ReportInput): PageHeader["facts"] {
   return [
     ...countFacts(result),
     { label: "symmetry", value: result.symmetry.length === 0 ? "none" : result.symmetry.join(", ") },

@@ -15,16 +15,16 @@ import {
   type TraceStep,
   type Violation,
 } from "../../engine/step/trace.ts";
-import type { Finding, ToleratedStall } from "../../search/methods/simulation-result.ts";
+import type { LibraryFinding, ToleratedStall } from "../../search/methods/simulation-result.ts";
 import type { BoundResult, PropertyResult, SearchResult, Verdict } from "../../search/result.ts";
 import { assumptionsOf } from "../assumptions.ts";
 import {
-  type Change,
   changesByPosition,
   changesOf,
   isSetChange,
   type ListChanges,
   listChangesIn,
+  type StateChange,
 } from "../changes.ts";
 import { conclusionOf, type ReportedConclusion } from "../conclusion.ts";
 import { type Warning, warningsOf } from "../doubts.ts";
@@ -32,7 +32,7 @@ import type { MESSAGE_WORDS } from "../itf.ts";
 import { inNotation } from "../notation.ts";
 import type { NoteFields } from "../notes.ts";
 import type { SummaryLine } from "../outcome.ts";
-import type { AddedProperty, Declared, Expected, FaultScope, RunInfo, TlaFiles } from "../run-info.ts";
+import type { AddedProperty, DeclaredModel, Expected, FaultScope, RunInfo, TlaFiles } from "../run-info.ts";
 import type { Shortcuts } from "../shortcuts.ts";
 import type { SizeRow } from "../sizes.ts";
 import { storyOf } from "../story.ts";
@@ -95,7 +95,8 @@ export interface ReportedViolation
   readonly differsAt?: number;
 }
 
-export interface ReportedFinding extends Pick<Finding, "name" | "status" | "names" | "command" | "seconds"> {
+export interface ReportedFinding
+  extends Pick<LibraryFinding, "name" | "status" | "names" | "command" | "seconds"> {
   /** The properties, and the actions with assertions, that its traces violate. */
   readonly violates: readonly string[];
   readonly violation: ReportedViolation;
@@ -130,7 +131,7 @@ export interface CheckReport extends NoteFields, TlaFiles {
   /** The id sets that symmetry reduction permuted. */
   readonly symmetry: readonly string[];
   /** The model's ids and variables, for interpreting its states; null if the spec could not be loaded. */
-  readonly model: Pick<Declared, "idSets" | "variables" | "notation" | "library"> | null;
+  readonly model: Pick<DeclaredModel, "idSets" | "variables" | "notation" | "library"> | null;
   /** The number of worker threads. */
   readonly workers: number;
   /**
@@ -254,7 +255,7 @@ export interface CheckReport extends NoteFields, TlaFiles {
   readonly exitCode: number;
 }
 
-export interface Ending {
+export interface ExitStatus {
   readonly exitCode: number;
   readonly error: ReportedError | null;
   readonly expected: Expected | null;
@@ -263,7 +264,7 @@ export interface Ending {
 export function checkReport(
   run: RunInfo,
   result: SearchResult,
-  ending: Ending,
+  ending: ExitStatus,
   fullStates: boolean,
 ): CheckReport {
   const { verdict, kind, bounds, faults, notChecked, assumed } = conclusionOf(run, result);
@@ -357,7 +358,7 @@ export function checkReport(
 export function withEnding(
   { notes: _notes, hiddenNotes: _hidden, unmatchedNotes: _unmatched, ...report }: CheckReport,
   { run, result }: { readonly run: RunInfo; readonly result: SearchResult },
-  ending: Ending,
+  ending: ExitStatus,
 ): CheckReport {
   return {
     ...report,
@@ -370,7 +371,7 @@ export function withEnding(
   };
 }
 
-function reportedFinding(finding: Finding, run: RunInfo, fullStates: boolean): ReportedFinding {
+function reportedFinding(finding: LibraryFinding, run: RunInfo, fullStates: boolean): ReportedFinding {
   const { name, status, names, command, seconds, violation } = finding;
   return {
     ...{ name, status, names, command, seconds },
@@ -446,7 +447,7 @@ export function changedByPath(
   return byPath(inNotation(null, () => changesByPosition(before, after, networks)));
 }
 
-export function byPath(changes: readonly Change[]): Record<string, ReportedChange> {
+export function byPath(changes: readonly StateChange[]): Record<string, ReportedChange> {
   const changed: Record<string, ReportedChange> = {};
   for (const change of changes)
     changed[change.path] = isSetChange(change)

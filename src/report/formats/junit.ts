@@ -11,7 +11,7 @@
 import { plural } from "../../base/text/layout.ts";
 import { printable } from "../../base/text/printable.ts";
 import { isOfAction, isOfProperty, type Place, type Violation } from "../../engine/step/trace.ts";
-import type { Finding } from "../../search/methods/simulation-result.ts";
+import type { LibraryFinding } from "../../search/methods/simulation-result.ts";
 import type { PropertyResult } from "../../search/result.ts";
 import { conclusionOf, judgementOf } from "../conclusion.ts";
 import { notesWithFailure, type ReportedNote } from "../notes.ts";
@@ -192,7 +192,7 @@ function casesOf(input: ReportInput): Case[] {
 }
 
 /** A finding that does not fail the check is a skipped case. */
-function findingCase({ name, status, violation }: Finding, input: ReportInput): Case {
+function findingCase({ name, status, violation }: LibraryFinding, input: ReportInput): Case {
   const made = violationCase(`finding ${name}`, violation, input);
   return status === "new" ? made : { ...made, outcome: "skipped", message: `${status}: ${made.message}` };
 }

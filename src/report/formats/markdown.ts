@@ -6,7 +6,7 @@
 import { capital, grouped, plural } from "../../base/text/layout.ts";
 import { printable } from "../../base/text/printable.ts";
 import {
-  type Ending,
+  type LassoLoop,
   meaningOf,
   type Place,
   type TraceStep,
@@ -303,7 +303,7 @@ function whyLines(violation: Violation, run: ReportInput["run"], room: number): 
   ];
 }
 
-function whyFairLines(ending: Ending, room: number): string[] {
+function whyFairLines(ending: LassoLoop, room: number): string[] {
   const rows = fairRows(ending).map(({ who, why }) => [code(who), why]);
   if (rows.length === 0) return [`Why this behaviour is fair: ${NO_FAIR_ACTION}.`];
   return ["Why this behaviour is fair:", "", ...tableWithin(["Fair action", ""], rows, room)];

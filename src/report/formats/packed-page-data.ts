@@ -10,12 +10,12 @@ import { addTo, cached } from "../../base/maps.ts";
 import type { Itf, ItfState, TraceMessage, TraceStep } from "../../engine/step/trace.ts";
 import type { BoundResult } from "../../search/result.ts";
 import { MESSAGE_WORDS, mapEntries } from "../itf.ts";
-import type { ShownTrace, Snapshot, Subject } from "./page-data.ts";
+import type { PageHeader, ShownTrace, Snapshot } from "./page-data.ts";
 
 export interface PackedSnapshot {
   readonly format: 1;
   /** Only the links of 0.10.0 and earlier have `bounds`. */
-  readonly subject: Subject & { readonly bounds?: readonly BoundResult[] };
+  readonly subject: PageHeader & { readonly bounds?: readonly BoundResult[] };
   /** The distinct lists of field names. Packed objects refer to them by index. */
   readonly shapes: readonly (readonly string[])[];
   /** The distinct values. Steps and later values refer to them by index. */

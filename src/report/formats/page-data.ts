@@ -1,7 +1,7 @@
 /** The data that a page of the viewer shows. An HTML report embeds it, and the live page builds it from its server's answers. */
 
 import type { Cause, TraceStep, Violation } from "../../engine/step/trace.ts";
-import type { Outcome, SummaryLine } from "../outcome.ts";
+import type { ResultKind, SummaryLine } from "../outcome.ts";
 import type { RunInfo } from "../run-info.ts";
 
 /** What a page shows of the run itself. */
@@ -16,9 +16,9 @@ export type FailureNow = Pick<
 >;
 
 /** The data of the page header: the spec that was checked, and the command that repeats the run. */
-export type Subject = ShownRun & {
+export type PageHeader = ShownRun & {
   /** Null unless the page shows a check or a replay. */
-  readonly verdict: Outcome | null;
+  readonly verdict: ResultKind | null;
   /** The result and its limits. Absent on a live page, and in the links of 0.10.0 and earlier. */
   readonly summary?: readonly SummaryLine[];
   /** Statistics of the search, such as `distinct states`, in display order. */
@@ -26,7 +26,7 @@ export type Subject = ShownRun & {
 };
 
 /** The violation at the end of a trace. */
-export interface Failure extends FailureNow, Pick<Violation, "ending"> {
+export interface ShownFailure extends FailureNow, Pick<Violation, "ending"> {
   /** Sentences that explain the failure; see report/story.ts. Absent if the causes were not computed. */
   readonly story?: readonly string[];
   /** The earlier changes that a later step or the failure depended on. Absent if the causes were not computed. */
@@ -41,13 +41,13 @@ export interface ShownTrace {
   /** Empty in a report without a counterexample, and in a live source before an initial state is picked. */
   readonly steps: readonly TraceStep[];
   /** Null if the trace does not end in a violation. */
-  readonly failure: Failure | null;
+  readonly failure: ShownFailure | null;
   /** Set if the steps do not list the enabled actions. */
   readonly omitsEnabled?: true;
 }
 
 /** Describes a run that the user opened in place of the page's own run. It has at most one of `file` and `carried`. */
-export interface Opened {
+export interface OpenedRun {
   /** The name of the report file. */
   readonly file?: string;
   /** The encoded trace of a link. */
@@ -57,8 +57,8 @@ export interface Opened {
 }
 
 export interface Snapshot {
-  readonly subject: Subject;
+  readonly subject: PageHeader;
   /** Never empty. A live source has exactly one trace. */
   readonly traces: readonly ShownTrace[];
-  readonly opened?: Opened;
+  readonly opened?: OpenedRun;
 }

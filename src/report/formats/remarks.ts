@@ -5,7 +5,7 @@
 
 import { capital } from "../../base/text/layout.ts";
 import {
-  type Ending,
+  type LassoLoop,
   meaningOf,
   type Place,
   type TraceStep,
@@ -193,7 +193,7 @@ function violationMessage(violation: Violation, run: RunInfo): string {
   );
 }
 
-function endingText(ending: Ending, trace: readonly TraceStep[]): string {
+function endingText(ending: LassoLoop, trace: readonly TraceStep[]): string {
   const last = trace.length - 1;
   if (!repeats(ending, last)) return `${capital(NO_FAIR_ACTION)} any more.`;
   return `Step ${last}, ${stepName(trace[last])}, leads ${afterLast(ending, last)}.`;

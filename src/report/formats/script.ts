@@ -3,9 +3,9 @@
  * docs/schemas/script.json comes from these types. While `version` is 1, fields may be added but never changed.
  */
 import type { AttemptedStep, Itf, ItfState, TraceStep, Violation } from "../../engine/step/trace.ts";
-import { type Change, changesBesideMessages, listChangesIn } from "../changes.ts";
+import { changesBesideMessages, listChangesIn, type StateChange } from "../changes.ts";
 import { claimOf } from "../claim.ts";
-import { type Entries, mapEntries, ownerText, same } from "../itf.ts";
+import { type ItfEntries, mapEntries, ownerText, same } from "../itf.ts";
 import { withoutLibrary } from "../notation.ts";
 import type { RunInfo } from "../run-info.ts";
 import { byPath, type ReportedChange, type ReportedStep } from "./json.ts";
@@ -94,7 +94,7 @@ export function scriptFile(run: RunInfo, violation: Violation): string {
 }
 
 function stepLine(step: TraceStep, before: TraceStep, run: RunInfo, nodes: readonly string[]): StepLine {
-  const changes = (byPosition: boolean): Change[] =>
+  const changes = (byPosition: boolean): StateChange[] =>
     withoutLibrary(() => changesBesideMessages(before.state, step.state, run.networks, step, byPosition));
   const lists = listChangesIn(changes(false));
   return {
@@ -148,7 +148,7 @@ function changedParts(before: ItfState, after: ItfState, { networks }: RunInfo):
   return parts;
 }
 
-function changedEntries(before: Entries, after: Entries): Itf {
+function changedEntries(before: ItfEntries, after: ItfEntries): Itf {
   return Object.fromEntries(
     after
       .filter(([owner, value]) => !before.some(([other, old]) => same(owner, other) && same(old, value)))

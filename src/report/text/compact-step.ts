@@ -3,7 +3,7 @@
 import { groups } from "../../base/maps.ts";
 import type { Itf, TraceMessage, TraceStep } from "../../engine/step/trace.ts";
 import { broadcasts, namesText } from "../broadcasts.ts";
-import { type Change, isSetChange, itemTexts } from "../changes.ts";
+import { isSetChange, itemTexts, type StateChange } from "../changes.ts";
 import { endText, format, formatMessage, mapEntries, recordFields } from "../itf.ts";
 import { isBookkeeping, isOfView } from "../library.ts";
 import { eventText } from "../timeline.ts";
@@ -11,7 +11,7 @@ import { eventText } from "../timeline.ts";
 const LAST_KEY = /^(.*)\[([A-Za-z_]\w*)\]$/;
 
 /** Folds equal changes whose paths differ only in the last key, as in `nextIndex[n2..n5]`. */
-export function foldedChanges(changes: readonly Change[]): Change[] {
+export function foldedChanges(changes: readonly StateChange[]): StateChange[] {
   return groups(changes, ({ path, ...change }, at) => {
     const start = LAST_KEY.exec(path)?.[1];
     return start === undefined ? String(at) : JSON.stringify([start, change]);
@@ -26,7 +26,7 @@ export function foldedChanges(changes: readonly Change[]): Change[] {
  * Summarizes a step in at most `room` characters: `term=1, votes += n2, sent Vote to n1`. In a step of n1, the path
  * `server[n1].term` is shortened to `term` if that name is unique. The summary ends in "..." if some effects did not fit.
  */
-export function stepSummary(step: TraceStep, changes: readonly Change[], room: number): string {
+export function stepSummary(step: TraceStep, changes: readonly StateChange[], room: number): string {
   const items = summaryItems(step, changes, []);
   if (items.join(", ").length <= room) return items.join(", ");
   const shown: string[] = [];
@@ -35,14 +35,18 @@ export function stepSummary(step: TraceStep, changes: readonly Change[], room: n
 }
 
 /** Summarizes a step of a real library, whatever the length: the node's changes, its messages, and then the rest. */
-export function librarySummary(step: TraceStep, changes: readonly Change[]): string {
+export function librarySummary(step: TraceStep, changes: readonly StateChange[]): string {
   const own = changes.filter(({ path }) => isOfView(path));
   const others = changes.filter((change) => !own.includes(change) && !isBookkeeping(change));
   return summaryItems(step, own, others).join(", ");
 }
 
 /** `later` are the changes to list after the step's messages. */
-function summaryItems(step: TraceStep, changes: readonly Change[], later: readonly Change[]): string[] {
+function summaryItems(
+  step: TraceStep,
+  changes: readonly StateChange[],
+  later: readonly StateChange[],
+): string[] {
   const node = step.received[0]?.to ?? Object.values(step.arguments)[0];
   const own = typeof node === "string" ? `[${node}].` : null;
   // The names of all variables, and of the fields of each per-node variable.
@@ -50,7 +54,7 @@ function summaryItems(step: TraceStep, changes: readonly Change[], later: readon
     const [, mine = null] = mapEntries(value)?.find(([owner]) => owner === node) ?? [];
     return [name, ...Object.keys(recordFields(mine) ?? {})];
   });
-  const summaries = (some: readonly Change[]): string[] =>
+  const summaries = (some: readonly StateChange[]): string[] =>
     foldedChanges(some).map((change) => {
       const at = own === null ? -1 : change.path.indexOf(own);
       const field = at < 0 || /\W/.test(change.path.slice(0, at)) ? "" : change.path.slice(at + own!.length);
@@ -68,7 +72,7 @@ function summaryItems(step: TraceStep, changes: readonly Change[], later: readon
   ];
 }
 
-function changeSummary(path: string, change: Change): string {
+function changeSummary(path: string, change: StateChange): string {
   if (!isSetChange(change))
     return change.after === undefined ? `${path} removed` : `${path}=${format(change.after)}`;
   const part = (sign: string, items: readonly string[]): string[] =>

@@ -2,7 +2,7 @@
 
 import { columns, hang } from "../../base/text/layout.ts";
 import { logLine } from "../../base/text/printable.ts";
-import type { Finding } from "../../search/methods/simulation-result.ts";
+import type { LibraryFinding } from "../../search/methods/simulation-result.ts";
 import type { SearchResult } from "../../search/result.ts";
 import type { RunInfo } from "../run-info.ts";
 import { findingRows } from "./findings.ts";
@@ -24,7 +24,10 @@ export function findingBlocks(run: RunInfo, result: SearchResult, options: TextO
   ]);
 }
 
-export function findingTableLines(findings: readonly Finding[], { paint, width }: TextOptions): string[] {
+export function findingTableLines(
+  findings: readonly LibraryFinding[],
+  { paint, width }: TextOptions,
+): string[] {
   const rows = findingRows(findings).map((row) => row.slice(0, -1));
   const violated = findingRows(findings).map((row) => row.at(-1)!);
   const indent = " ".repeat(columns(rows, "  ", Number.POSITIVE_INFINITY)[0].indexOf("name") + 2);
@@ -44,7 +47,7 @@ export function findingTableLines(findings: readonly Finding[], { paint, width }
 }
 
 /** Returns what the name of a finding does not say. */
-function detailsOf({ name, names, violation, others }: Finding, violated: string): string[] {
+function detailsOf({ name, names, violation, others }: LibraryFinding, violated: string): string[] {
   const further = names.filter((one) => one !== name);
   if (further.length > 0) return further.map((one) => `also: ${one}`);
   return others.length === 0 && name.startsWith(violation.property)

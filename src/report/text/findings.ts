@@ -2,7 +2,7 @@
 
 import { listed, plural } from "../../base/text/layout.ts";
 import type { Violation } from "../../engine/step/trace.ts";
-import type { Finding } from "../../search/methods/simulation-result.ts";
+import type { LibraryFinding } from "../../search/methods/simulation-result.ts";
 import type { SearchResult } from "../../search/result.ts";
 
 /** Returns all traces of a result. The traces of findings come first, in the order of their table. */
@@ -12,12 +12,12 @@ export function tracesOf({ findings, violations }: SearchResult): readonly Viola
 }
 
 /** Returns the properties, and the actions with assertions, that the traces of a finding violate. */
-export function violatedBy({ violation, others }: Finding): string[] {
+export function violatedBy({ violation, others }: LibraryFinding): string[] {
   return [...new Set([violation, ...others].map(({ property }) => property))];
 }
 
 /** Returns the table of findings, with its head. */
-export function findingRows(findings: readonly Finding[]): string[][] {
+export function findingRows(findings: readonly LibraryFinding[]): string[][] {
   const rows = findings.map((finding, at) => [
     String(at + 1),
     finding.status,
@@ -33,7 +33,7 @@ export function causesInWords({ findings, unmatchedKnown, simulation }: SearchRe
   const halfShrunk = (findings ?? []).flatMap(({ name, newName = name, status, isHalfShrunk }) =>
     status === "new" && isHalfShrunk === true ? [`"${newName}"`] : [],
   );
-  const named = (status: Finding["status"]): string[] =>
+  const named = (status: LibraryFinding["status"]): string[] =>
     (findings ?? []).flatMap((one) => (one.status === status ? [`"${one.name}"`] : []));
   const [known, warnings] = [named("known"), named("warning")];
   const violated = (findings ?? []).flatMap((one) => (one.status === "known" ? violatedBy(one) : []));

@@ -23,12 +23,12 @@ export const LABELS = [
   "Verdict",
 ] as const;
 
-export type Label = (typeof LABELS)[number];
+export type ReportLabel = (typeof LABELS)[number];
 
 /** Prose wraps at words. A command or other code stays on one line, so that it can be copied. */
 export type Paragraph = string | { readonly code: string };
 
-export function labelled(label: Label, paragraphs: readonly Paragraph[], width: number): string[] {
+export function labelled(label: ReportLabel, paragraphs: readonly Paragraph[], width: number): string[] {
   return paragraphs.flatMap((one, at) => {
     const start = (at === 0 ? label : "").padEnd(10);
     return typeof one === "string" ? hang(start, one, width) : start + one.code;

@@ -8,7 +8,7 @@ import { groups } from "../../base/maps.ts";
 import { hang } from "../../base/text/layout.ts";
 import { inLine, unlikeCommand } from "../../base/text/printable.ts";
 import { namesText } from "../broadcasts.ts";
-import type { Cell, NodeRow, NodeTable } from "../node-table.ts";
+import type { NodeRow, NodeTable, TableCell } from "../node-table.ts";
 import type { Paint } from "./style.ts";
 
 const INDENT = "  ";
@@ -100,7 +100,7 @@ function nodeColumns({ nodes, rows }: NodeTable, isBrief: boolean): NodeColumn[]
   });
 }
 
-function cellText(cell: Cell, isBrief: boolean): string {
+function cellText(cell: TableCell, isBrief: boolean): string {
   const parts = cell.map(({ text, brief = text, writtenAt }) =>
     `${isBrief ? brief : text}${writtenAt === undefined ? "" : ` @${writtenAt}`}`.trimStart(),
   );

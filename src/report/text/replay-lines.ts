@@ -8,7 +8,7 @@ import type { SummaryLine } from "../outcome.ts";
 import type { Expected, RunInfo } from "../run-info.ts";
 
 /** The fields of a replay's JSON report that these lines describe. formats/replay-json.ts explains them. */
-export interface Replayed {
+export interface ReplaySummary {
   readonly scenario: string | null;
   readonly overridden: readonly {
     readonly parameter: string;
@@ -27,13 +27,13 @@ export interface Replayed {
 const DIFFERENCES_MAX = 5;
 
 /** Returns the lines of the outcome. Adds one about the model, which the terminal prints under its title. */
-export function replayLines(run: RunInfo, report: Replayed, ending: Violation): SummaryLine[] {
+export function replayLines(run: RunInfo, report: ReplaySummary, ending: Violation): SummaryLine[] {
   const model = modelInWords(run, report);
   return [...outcomeLines(report, ending), ...(model.length === 0 ? [] : [{ label: "Model", text: model }])];
 }
 
 /** Says how the model differs from the one that the scenario names. */
-export function modelInWords(run: RunInfo, { overridden }: Replayed): string[] {
+export function modelInWords(run: RunInfo, { overridden }: ReplaySummary): string[] {
   return [
     ...formerModelInWords(run),
     ...overridden.map(
@@ -44,7 +44,7 @@ export function modelInWords(run: RunInfo, { overridden }: Replayed): string[] {
 }
 
 /** `ending` is the failure in the last state, which the trace's headline names. */
-export function outcomeLines(report: Replayed, ending: Violation): SummaryLine[] {
+export function outcomeLines(report: ReplaySummary, ending: Violation): SummaryLine[] {
   const steps = ending.trace.length - 1;
   const source = report.scenario === null ? "" : ` of ${report.scenario}`;
   const how =
@@ -65,7 +65,7 @@ export function outcomeLines(report: Replayed, ending: Violation): SummaryLine[]
   ].filter(({ text }) => text.length > 0);
 }
 
-function claimInWords({ expected }: Replayed): string {
+function claimInWords({ expected }: ReplaySummary): string {
   if (expected === null) return "none";
   return `${expected.outcome}: ${expected.met ? "met" : `NOT MET, because ${expected.why}`}`;
 }
@@ -74,7 +74,7 @@ export function differenceText({ path, recorded, now }: ValueDifference): string
   return `${path}: the trace has ${recorded}, but the spec gives ${now}`;
 }
 
-function differencesInWords({ differences = [] }: Replayed): string[] {
+function differencesInWords({ differences = [] }: ReplaySummary): string[] {
   const texts = differences.slice(0, DIFFERENCES_MAX).map((difference) => {
     const where = difference.step === 0 ? "initial state" : `step ${difference.step}`;
     return `${where}, ${differenceText(difference)}`;
@@ -84,7 +84,7 @@ function differencesInWords({ differences = [] }: Replayed): string[] {
 }
 
 /** Describes each failure other than the final one (`ending`), and lists the steps after which it occurs. */
-function otherFindings({ findings }: Replayed, ending: Violation, last: number): string[] {
+function otherFindings({ findings }: ReplaySummary, ending: Violation, last: number): string[] {
   const stepsOf = new Map<string, number[]>();
   for (const { step, kind, property, instance, message } of findings) {
     if (step === last && kind === ending.kind && property === ending.property) continue;

@@ -1,7 +1,7 @@
 /** The words for the rows of several sizes. No sentence joins the bounds of two rows. */
 import { grouped, hang, listed, plural } from "../../base/text/layout.ts";
 import { logLine } from "../../base/text/printable.ts";
-import type { SizeRow, Sizes } from "../sizes.ts";
+import type { SizeRow, SizeTable } from "../sizes.ts";
 
 /** The outcome and the count share this width. */
 const COLUMNS_WIDTH = 20;
@@ -44,7 +44,7 @@ function rowInWords(row: SizeRow): string {
 }
 
 /** Returns the sentences of the verdict on the rows. */
-export function sizesInWords({ rows }: Sizes): string[] {
+export function sizesInWords({ rows }: SizeTable): string[] {
   const reported = rows.find(({ isReported }) => isReported)!;
   const others = rows.filter((row) => row !== reported);
   if (reported.outcome === "holds") return [...coveredInWords(reported, others), ...othersInWords(others)];

@@ -7,7 +7,7 @@ import { setsInWords } from "../counts.ts";
 import { notesInWords } from "../notes.ts";
 import { type Expected, type RunInfo, usersCommand } from "../run-info.ts";
 import { adviceInWords, claimParagraphs } from "./claim-text.ts";
-import { type Label, labelled, type Paragraph } from "./labels.ts";
+import { labelled, type Paragraph, type ReportLabel } from "./labels.ts";
 import { noteLines } from "./notes-text.ts";
 import { sizeInWords } from "./size-text.ts";
 import { sizeRowLines } from "./sizes-text.ts";
@@ -23,7 +23,7 @@ export function summaryLines(
   options: TextOptions,
 ): string[] {
   const { paint, width, compact = false } = options;
-  const row = (label: Label, paragraphs: readonly Paragraph[]) => labelled(label, paragraphs, width);
+  const row = (label: ReportLabel, paragraphs: readonly Paragraph[]) => labelled(label, paragraphs, width);
   const { violations } = result;
   const { verdict, kind, ...judgement } = conclusionOf(run, result);
   const isPass = judgement.isPass && kind !== "in-doubt";

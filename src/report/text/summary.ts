@@ -7,11 +7,11 @@ import { groups } from "../../base/maps.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { conclusionOf } from "../conclusion.ts";
 import { type NoteLine, notesInWords, notesWithFailure } from "../notes.ts";
-import { leadOf, type Outcome, type SummaryLine, withoutParagraph } from "../outcome.ts";
+import { leadOf, type ResultKind, type SummaryLine, withoutParagraph } from "../outcome.ts";
 import type { Expected, RunInfo } from "../run-info.ts";
 import { claimParagraphs, measurementsInWords } from "./claim-text.ts";
 import type { Paragraph } from "./labels.ts";
-import { type Replayed, replayLines } from "./replay-lines.ts";
+import { type ReplaySummary, replayLines } from "./replay-lines.ts";
 import { sizeRowText } from "./sizes-text.ts";
 
 export interface Concluded {
@@ -19,10 +19,10 @@ export interface Concluded {
   readonly result: SearchResult;
   readonly expected: Expected | null;
   /** Set if `result` only wraps the trace of a replay. */
-  readonly replay?: Replayed;
+  readonly replay?: ReplaySummary;
 }
 
-export function outcomeOf({ run, result, replay }: Concluded): Outcome {
+export function outcomeOf({ run, result, replay }: Concluded): ResultKind {
   if (replay === undefined) return conclusionOf(run, result).kind;
   if (replay.expected === null) return "replayed";
   return replay.expected.met ? "claim-met" : "claim-not-met";

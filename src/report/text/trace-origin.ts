@@ -3,7 +3,7 @@
 import { stopTraits } from "../../engine/stop.ts";
 import type { SearchResult } from "../../search/result.ts";
 
-export type Origin =
+export type TraceOrigin =
   "search" | "partial" | "depthFirst" | "sets" | "paths" | "simulation" | "walk" | "replay";
 
 /** Whether the bug finder has ended a check for any number of rounds. Such a result keeps the counts of the sets. */
@@ -11,7 +11,7 @@ export function isOfRefuting({ method, reduce, simulation }: SearchResult): bool
   return method === "simulation" && reduce !== undefined && simulation === undefined;
 }
 
-export function originOf(result: SearchResult): Origin {
+export function originOf(result: SearchResult): TraceOrigin {
   const { method, sampled, isDepthFirst, states, stopped, reduce } = result;
   if (isOfRefuting(result)) return "simulation";
   if (method === "paths") return "paths";
@@ -22,7 +22,7 @@ export function originOf(result: SearchResult): Origin {
   return states.queued > 0 || stopTraits(stopped).saw !== "all" ? "partial" : "search";
 }
 
-export const ORIGIN_IN_WORDS: Readonly<Record<Origin, string>> = {
+export const ORIGIN_IN_WORDS: Readonly<Record<TraceOrigin, string>> = {
   search: "A shortest trace",
   partial: "A shortest trace",
   depthFirst: "A trace from a depth-first search (shorter traces may exist)",

@@ -4,15 +4,21 @@ import { groups } from "../../base/maps.ts";
 import { capital, columns, hang, hangProse, plural } from "../../base/text/layout.ts";
 import { logLine } from "../../base/text/printable.ts";
 import {
-  type Ending,
   type Itf,
   type ItfState,
+  type LassoLoop,
   meaningOf,
   type TraceStep,
   type Violation,
 } from "../../engine/step/trace.ts";
 import { broadcasts, broadcastText } from "../broadcasts.ts";
-import { type Change, changesBesideMessages, isSetChange, itemTexts, staysInNetwork } from "../changes.ts";
+import {
+  changesBesideMessages,
+  isSetChange,
+  itemTexts,
+  type StateChange,
+  staysInNetwork,
+} from "../changes.ts";
 import { format, listItems, MESSAGE_WORDS, mapEntries, ownerText, setMembers } from "../itf.ts";
 import { afterLast, fairRows, loopText, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { deliveryText, isOfView } from "../library.ts";
@@ -30,7 +36,7 @@ import { readRows } from "./read-rows.ts";
 import { stackLines } from "./stack-text.ts";
 import type { Paint } from "./style.ts";
 import { conjunctRows, narrowRow, stepDetails } from "./tla-rows.ts";
-import { ORIGIN_IN_WORDS, type Origin } from "./trace-origin.ts";
+import { ORIGIN_IN_WORDS, type TraceOrigin } from "./trace-origin.ts";
 
 export interface TextOptions {
   readonly paint: Paint;
@@ -81,12 +87,17 @@ export function violationLines(
   violation: Violation,
   run: TracedModel,
   options: TextOptions,
-  origin: Origin = "search",
+  origin: TraceOrigin = "search",
 ): string[] {
   return inNotation(run, () => linesOf(violation, run, options, origin));
 }
 
-function linesOf(violation: Violation, run: TracedModel, options: TextOptions, origin: Origin): string[] {
+function linesOf(
+  violation: Violation,
+  run: TracedModel,
+  options: TextOptions,
+  origin: TraceOrigin,
+): string[] {
   const { paint, width } = options;
   const meaning = meaningOf(violation, run.meanings);
   const lines = hang("", headline(violation), width).map(
@@ -229,7 +240,7 @@ export function thrower({ property, instance, question }: Violation): string {
 
 function legend(
   { trace, property, causes, ending }: Violation,
-  origin: Origin,
+  origin: TraceOrigin,
   isAbbreviated: boolean,
   { startAfter }: TracedModel,
 ): string {
@@ -352,7 +363,7 @@ export function effectRows(
   return { messages, changes: [...operations, ...shown.map((change) => [change.path, changeText(change)])] };
 }
 
-export function changeText(change: Change): string {
+export function changeText(change: StateChange): string {
   if (!isSetChange(change)) return `${optional(change.before)} -> ${optional(change.after)}`;
   const parts = [
     ...(change.added.length === 0 ? [] : [`+ ${itemTexts(change, "added").join(", ")}`]),
@@ -475,7 +486,7 @@ function timelineLines({ trace, property }: Violation, { paint, width }: TextOpt
 }
 
 /** Lists the fair actions, and why the lasso is fair to each. */
-function whyFairLines(ending: Ending, { paint, width }: TextOptions): string[] {
+function whyFairLines(ending: LassoLoop, { paint, width }: TextOptions): string[] {
   const rows = fairRows(ending).map(({ who, why }) => [who, why]);
   if (rows.length > 0) return [paint.strong("Why this behaviour is fair:"), ...columns(rows, "  ", width)];
   return hang("", `Why this behaviour is fair: ${NO_FAIR_ACTION}.`, width);

@@ -3,7 +3,7 @@
 import { bytes, capital, grouped, listed, plural, unbroken } from "../../base/text/layout.ts";
 import { inLine } from "../../base/text/printable.ts";
 import { isOfProperty, type Violation } from "../../engine/step/trace.ts";
-import type { Finding } from "../../search/methods/simulation-result.ts";
+import type { LibraryFinding } from "../../search/methods/simulation-result.ts";
 import type { PropertyResult, SearchResult } from "../../search/result.ts";
 import { assumedInWords, switchedOffInWords } from "../assumptions.ts";
 import { type ConclusionKind, conclusionOf, lacksTemporal, onlyAssumes } from "../conclusion.ts";
@@ -225,7 +225,7 @@ function whatHolds(run: RunInfo, result: SearchResult): string {
     : `the ${run.selected.checked} checked properties hold`;
 }
 
-function newFindingsInWords(findings: readonly Finding[], first: Violation): string {
+function newFindingsInWords(findings: readonly LibraryFinding[], first: Violation): string {
   const names = findings.flatMap(({ name, newName = name, status }) =>
     status === "new" ? [`"${unbroken(newName)}"`] : [],
   );

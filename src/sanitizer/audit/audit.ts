@@ -28,7 +28,7 @@ import type { Instance } from "../../engine/evaluation/instances.ts";
 import type { Read } from "../../engine/evaluation/observe.ts";
 import { memoizesCalls } from "../../engine/evaluation/recorded-calls.ts";
 import type { SpecErrors } from "../../engine/evaluation/spec-errors.ts";
-import type { Asked } from "../../engine/ignore/ignored.ts";
+import type { IgnoreEvaluation } from "../../engine/ignore/ignored.ts";
 import type { CheckEvaluation } from "../../engine/properties/checks.ts";
 import { splittingOf } from "../../engine/split/split-model.ts";
 import {
@@ -132,7 +132,7 @@ export class Audit {
   }
 
   /** Audits an evaluation of an `m.ignore` test. Returns reads to add to its cache key. */
-  afterIgnoring(asked: Asked): readonly Read[] {
+  afterIgnoring(asked: IgnoreEvaluation): readonly Read[] {
     return this.isActive ? this.#audit(auditedIgnoring(this.#context, asked), readsOrder()) : NOTHING;
   }
 

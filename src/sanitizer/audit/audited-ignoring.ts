@@ -1,14 +1,14 @@
 /** The audit's adapter for an evaluation of an `m.ignore` test. */
 
 import { Recorder } from "../../engine/evaluation/observe.ts";
-import type { Asked } from "../../engine/ignore/ignored.ts";
+import type { IgnoreEvaluation } from "../../engine/ignore/ignored.ts";
 import { Checks } from "../../engine/properties/checks.ts";
 import { type AuditContext, type AuditedEvaluation, wideHash } from "./audited-evaluation.ts";
 import { NamePattern } from "./name-pattern.ts";
 
 export function auditedIgnoring(
   { model, parts, ignored }: AuditContext,
-  { link, message, receiver, isIgnored, reads }: Asked,
+  { link, message, receiver, isIgnored, reads }: IgnoreEvaluation,
 ): AuditedEvaluation<boolean> {
   const { network, by, slot } = link;
   const pattern = new NamePattern(parts);

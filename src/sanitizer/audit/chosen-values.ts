@@ -17,7 +17,7 @@ import type { Addressed } from "../../spec/state/variables.ts";
 export const ALL = -1;
 
 /** A state under construction. `chosen` has, for each slot, the bit mask of the fields whose values are fixed. */
-export interface Choice {
+export interface PartialState {
   readonly ids: Int32Array;
   readonly chosen: Map<number, number>;
 }
@@ -40,7 +40,7 @@ export function chosenValues(
     return position < 0 || position > 30 ? ALL : 1 << position;
   }
 
-  function isChosen({ chosen }: Choice, slot: number, looked: number): boolean {
+  function isChosen({ chosen }: PartialState, slot: number, looked: number): boolean {
     return ((chosen.get(slot) ?? 0) & looked) === looked;
   }
 
@@ -48,7 +48,12 @@ export function chosenValues(
    * Calls `then` for each value of the fields in the bit mask `looked`, and returns the first non-null result. The
    * state `ids` keeps the value that gave this result. If all results are null, `ids` and `chosen` are restored.
    */
-  function forAll<T>({ ids, chosen }: Choice, slot: number, looked: number, then: () => T | null): T | null {
+  function forAll<T>(
+    { ids, chosen }: PartialState,
+    slot: number,
+    looked: number,
+    then: () => T | null,
+  ): T | null {
     const kind = parts.kindAt[slot];
     if (!closed.has(kind)) {
       parts.closeValues(kind, swaps);

@@ -21,7 +21,7 @@ export interface Disagreement {
   readonly ids: Int32Array;
 }
 
-export interface Reached {
+export interface AuditedSuccessor {
   readonly successor: Successor;
   readonly ids: Int32Array;
   readonly isInside: boolean;
@@ -62,7 +62,7 @@ export class StateCheck {
   }
 
   /** Returns a disagreement if a step violates a step property that the search did not report. */
-  violatedBy(next: Reached, from: Parts, ids: Int32Array): Disagreement | null {
+  violatedBy(next: AuditedSuccessor, from: Parts, ids: Int32Array): Disagreement | null {
     if (!this.#copy.properties.some(({ kind }) => kind === "step")) return null;
     const reached = { ...next.successor, parts: this.values.asStored(next.ids) };
     const failed = this.#stepper.violatedSteps(this.values.asStored(ids), reached, this.#isAsked);
@@ -72,7 +72,7 @@ export class StateCheck {
   }
 
   /** Returns all successors, or a disagreement: an unstored successor, or a finding that the search did not report. */
-  expand(from: Parts, ids: Int32Array): Reached[] | Disagreement {
+  expand(from: Parts, ids: Int32Array): AuditedSuccessor[] | Disagreement {
     const settled = this.values.asStored(ids);
     const failed = this.#unreported(this.#stepper.violatedInvariants(settled, this.#isAsked), "invariant");
     if (failed !== null) return this.disagreementIn(`a state violates ${failed}, ${UNREPORTED}`, from, ids);
@@ -90,7 +90,7 @@ export class StateCheck {
     if (error !== undefined) return this.disagreementIn(`${error.text} throws, ${UNREPORTED}`, from, ids);
     if (this.#deadlock && !this.#reported.has("deadlock deadlock") && this.#stepper.isDeadlock(settled))
       return this.disagreementIn(`a state is a deadlock, ${UNREPORTED}`, from, ids);
-    const reached: Reached[] = [];
+    const reached: AuditedSuccessor[] = [];
     for (const successor of this.#withFaultsOf(settled, from, successors)) {
       const next = this.values.idsOf(successor.parts, from, ids);
       const isInside = this.meetsConstraints(next);

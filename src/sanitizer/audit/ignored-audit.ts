@@ -26,7 +26,7 @@ import type { RuleError } from "../../spec/errors.ts";
 import { type ChosenValues, chosenValues } from "./chosen-values.ts";
 import { IgnoredClaims } from "./ignored-claims.ts";
 import { deliveryTester } from "./ignored-deliveries.ts";
-import { type IgnoredLooks, ignoredLooks, type Look } from "./ignored-looks.ts";
+import { type IgnoredLooks, ignoredLooks, type NetworkInspection } from "./ignored-looks.ts";
 import { Receivers } from "./ignored-receivers.ts";
 import { NOTE } from "./ignored-sent.ts";
 
@@ -78,7 +78,7 @@ export class IgnoredAudit {
   }
 
   noteEvaluation(
-    instance: Look["instance"],
+    instance: NetworkInspection["instance"],
     message: number,
     ids: Int32Array,
     evaluation: ActionEvaluation,

@@ -2,16 +2,16 @@
 
 import { cached } from "../../base/maps.ts";
 import type { Engine } from "../../engine/engine.ts";
-import type { Link } from "../../engine/ignore/ignored.ts";
+import type { FilteredLink } from "../../engine/ignore/ignored.ts";
 import type { Renaming } from "../../engine/symmetry/renamings.ts";
 import { FalseIgnoreError, type RuleError } from "../../spec/errors.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { show } from "../../spec/values/show.ts";
-import type { Choice, ChosenValues } from "./chosen-values.ts";
+import type { ChosenValues, PartialState } from "./chosen-values.ts";
 import type { TriedDelivery, TryDelivery } from "./ignored-deliveries.ts";
-import type { IgnoredLooks, Look, Missing } from "./ignored-looks.ts";
-import type { Change, Receivers } from "./ignored-receivers.ts";
-import { type Sent, sentOn, wrongWith } from "./ignored-sent.ts";
+import type { IgnoredLooks, Missing, NetworkInspection } from "./ignored-looks.ts";
+import type { ReceiverChange, Receivers } from "./ignored-receivers.ts";
+import { type MessageOnLink, sentOn, wrongWith } from "./ignored-sent.ts";
 
 /** `mustEnd` is called once per this many values or changes. */
 const ASKED_EVERY = 64;
@@ -33,7 +33,7 @@ export class IgnoredClaims {
   readonly #mustEnd: () => boolean;
   /** The cache of `missingAt`, keyed by link, the receiver's fixed fields, and the fields that `m.ignore` reads. */
   readonly #knownMissing = new Map<string, readonly Missing[]>();
-  readonly #knownSent = new Map<StateVariable, Map<number, readonly Sent[]>>();
+  readonly #knownSent = new Map<StateVariable, Map<number, readonly MessageOnLink[]>>();
   #overCalls = 0;
 
   constructor(engine: Engine, observations: Observations, mustEnd: () => boolean) {
@@ -57,7 +57,7 @@ export class IgnoredClaims {
     return null;
   }
 
-  #sentTo(network: StateVariable): Map<number, readonly Sent[]> {
+  #sentTo(network: StateVariable): Map<number, readonly MessageOnLink[]> {
     const { swaps } = this.#observations;
     const { parts, ignored } = this.#engine;
     return cached(this.#knownSent, network, () => sentOn(network, parts, ignored, swaps));
@@ -67,7 +67,7 @@ export class IgnoredClaims {
    * Tests that delivering a message has no effect, for each value of the receiver that ignores it. Values that agree on
    * all relevant fields are tried once. Returns an error text, "unknown" if a limit ended the test, or null.
    */
-  #expectNoEffect(receiver: number, one: Sent, tryDelivery: TryDelivery): string | "unknown" | null {
+  #expectNoEffect(receiver: number, one: MessageOnLink, tryDelivery: TryDelivery): string | "unknown" | null {
     const { parts, ignored } = this.#engine;
     const { choices } = this.#observations;
     const { message, link } = one;
@@ -111,9 +111,9 @@ export class IgnoredClaims {
   }
 
   /** Tests that a message stays ignored after each change of its receiver. Returns an error text, "unknown" or null. */
-  #expectStaysIgnored(receiver: number, { message, link }: Sent): string | "unknown" | null {
+  #expectStaysIgnored(receiver: number, { message, link }: MessageOnLink): string | "unknown" | null {
     const { ignored } = this.#engine;
-    const isForgotten = ({ before, after }: Change): boolean =>
+    const isForgotten = ({ before, after }: ReceiverChange): boolean =>
       ignored.isIgnored(link, message, before) && !ignored.isIgnored(link, message, after);
     for (let asked: number | null = null; asked !== ignored.positionsAsked(link);) {
       asked = ignored.positionsAsked(link);
@@ -133,7 +133,7 @@ export class IgnoredClaims {
     const { ignored } = this.#engine;
     const { looks } = this.#observations;
     const refusals = new Map<string, RuleError>();
-    const text = (look: Look): string | null => {
+    const text = (look: NetworkInspection): string | null => {
       const noticed = looks.retry(look, (slot, choice) =>
         ignored.linksAt[slot].flatMap((link) => (link.isLearned ? [] : this.#missingAt(link, choice))),
       );
@@ -151,7 +151,7 @@ export class IgnoredClaims {
   }
 
   /** Returns the messages on a link that the receiver may ignore, given the values of its already chosen fields. */
-  #missingAt(link: Link, { ids, chosen }: Choice): readonly Missing[] {
+  #missingAt(link: FilteredLink, { ids, chosen }: PartialState): readonly Missing[] {
     const { choices } = this.#observations;
     const { parts, ignored } = this.#engine;
     const { receiver, network } = link;
@@ -212,7 +212,7 @@ function describe(
 function describeChange(
   { model, parts }: Engine,
   receiver: number,
-  { before, after, action }: Change,
+  { before, after, action }: ReceiverChange,
 ): string {
   const variable = model.variables[parts.kindAt[receiver]];
   const [from, to] = [before, after].map((part) => show(parts.value(variable.ordinal, part)));
@@ -221,7 +221,7 @@ function describeChange(
 
 function refusal(
   { model, parts }: Engine,
-  { network, by, receiver }: Link,
+  { network, by, receiver }: FilteredLink,
   message: number,
   what: string,
   hint = "",

@@ -16,7 +16,7 @@ import { attempted } from "../../engine/evaluation/attempted.ts";
 import { type Instance, withoutFaults } from "../../engine/evaluation/instances.ts";
 import { EMPTY_LINK } from "../../engine/parts/part-values.ts";
 import { type CompiledOutcome, writesOf } from "../../engine/transitions/action-evaluations.ts";
-import { ALL, type Choice, type ChosenValues } from "./chosen-values.ts";
+import { ALL, type ChosenValues, type PartialState } from "./chosen-values.ts";
 
 /** The test gives up after this many evaluations of one delivery for one value of the receiver. */
 const EVALUATIONS_MAX = 10_000;
@@ -34,7 +34,7 @@ export interface TriedDelivery {
   readonly where: readonly (readonly [location: number, part: number])[];
 }
 
-interface Attempt extends Choice {
+interface Attempt extends PartialState {
   readonly instance: Instance;
   readonly message: number;
   readonly receiver: number;

@@ -14,17 +14,17 @@ import type { Engine } from "../../engine/engine.ts";
 import { attempted } from "../../engine/evaluation/attempted.ts";
 import type { Instance } from "../../engine/evaluation/instances.ts";
 import { isOfFaults } from "../../engine/ignore/ignore-off.ts";
-import type { Link } from "../../engine/ignore/ignored.ts";
+import type { FilteredLink } from "../../engine/ignore/ignored.ts";
 import { type ActionEvaluation, writesOf } from "../../engine/transitions/action-evaluations.ts";
 import type { Channel, Mailbox } from "../../spec/state/state-variable.ts";
 import { uncertainLink } from "../../spec/state/uncertain-link.ts";
-import type { Choice, ChosenValues } from "./chosen-values.ts";
+import type { ChosenValues, PartialState } from "./chosen-values.ts";
 
 /** The test gives up after this many evaluations of one action in one state. */
 const EVALUATIONS_MAX = 10_000;
 
 /** An evaluation of an action that may depend on ignored messages. */
-export interface Look {
+export interface NetworkInspection {
   readonly instance: Instance;
   /** The message that the action receives, or -1. */
   readonly message: number;
@@ -34,12 +34,12 @@ export interface Look {
 /** A message that may be missing from a stored link, because the receiver ignores it in some state. */
 export interface Missing {
   readonly message: number;
-  readonly link: Link;
+  readonly link: FilteredLink;
   /** The id of a value of the receiver's variable for which the receiver ignores the message. */
   readonly value: number;
 }
 
-export type MissingAt = (link: number, choice: Choice) => readonly Missing[];
+export type MissingAt = (link: number, choice: PartialState) => readonly Missing[];
 
 /** An ignored message that an action would notice, and what the action does with it. */
 export interface Noticed {
@@ -54,7 +54,7 @@ interface More {
 }
 
 /** An evaluation under test, with the fixed values of the fields that it reads. */
-interface Attempt extends Choice {
+interface Attempt extends PartialState {
   readonly instance: Instance;
   readonly message: number;
   /** The original evaluation, with no extra messages in the network. */
@@ -70,13 +70,13 @@ class NotKnown extends Error {
 
 export interface IgnoredLooks {
   /** The evaluations to try at the end, when all messages are known. */
-  readonly pending: Look[];
+  readonly pending: NetworkInspection[];
   note(instance: Instance, message: number, ids: Int32Array, evaluation: ActionEvaluation): boolean;
-  retry(look: Look, missingAt: MissingAt): Noticed | null;
+  retry(look: NetworkInspection, missingAt: MissingAt): Noticed | null;
 }
 
 export function ignoredLooks({ parts, transitions, ignored }: Engine, values: ChosenValues): IgnoredLooks {
-  const pending: Look[] = [];
+  const pending: NetworkInspection[] = [];
   return { pending, note, retry };
 
   /** Tests an action's evaluation with arbitrary extra messages. Returns whether it must be retried at the end. */
@@ -91,7 +91,7 @@ export function ignoredLooks({ parts, transitions, ignored }: Engine, values: Ch
   }
 
   function attemptOf(
-    { instance, message, ids }: Look,
+    { instance, message, ids }: NetworkInspection,
     evaluation: ActionEvaluation,
     others: Attempt["others"],
   ): Attempt {
@@ -113,7 +113,7 @@ export function ignoredLooks({ parts, transitions, ignored }: Engine, values: Ch
   }
 
   /** Evaluates an action with ignored messages in the network. Returns a message that it reacts to, or null. */
-  function retry(look: Look, missingAt: MissingAt): Noticed | null {
+  function retry(look: NetworkInspection, missingAt: MissingAt): Noticed | null {
     const { instance, message, ids } = look;
     const evaluation = attempted(() => transitions.observe(instance, message, ids));
     if (evaluation === null) return null;

@@ -5,7 +5,7 @@ import type { Engine } from "../../engine/engine.ts";
 import type { ChosenValues } from "./chosen-values.ts";
 
 /** A change of a receiver's variable, and the action that made it, if known. */
-export interface Change {
+export interface ReceiverChange {
   readonly before: number;
   readonly after: number;
   readonly action: string | null;
@@ -14,12 +14,12 @@ export interface Change {
 export class Receivers {
   /** For each receiver's slot: the ids of all values that it has had, and all its changes (old, new, action). */
   readonly valuesAt: (Set<number> | undefined)[] = [];
-  readonly changesAt: (Map<string, Change> | undefined)[] = [];
+  readonly changesAt: (Map<string, ReceiverChange> | undefined)[] = [];
   readonly #engine: Engine;
   readonly #choices: ChosenValues;
   /** The caches of `differentIn` and `changesIn`, by receiver and mask of fields. */
   readonly #different = new Map<string, readonly number[]>();
-  readonly #differentChanges = new Map<string, readonly Change[]>();
+  readonly #differentChanges = new Map<string, readonly ReceiverChange[]>();
 
   constructor(engine: Engine, choices: ChosenValues) {
     this.#engine = engine;
@@ -52,10 +52,10 @@ export class Receivers {
   }
 
   /** Returns the receiver's changes to the fields in mask `seen`. Changes equal in these fields are listed once. */
-  changesIn(receiver: number, seen: number): readonly Change[] {
+  changesIn(receiver: number, seen: number): readonly ReceiverChange[] {
     return cached(this.#differentChanges, `${receiver} ${seen}`, () => {
       const projections = this.#choices.projectionsOf(this.#engine.parts.kindAt[receiver], seen);
-      const byProjections = new Map<string, Change>();
+      const byProjections = new Map<string, ReceiverChange>();
       for (const change of this.changesAt[receiver]!.values()) {
         const [before, after] = [projections.of(change.before), projections.of(change.after)];
         if (before !== after) byProjections.set(`${before} ${after}`, change);

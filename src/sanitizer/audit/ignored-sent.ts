@@ -1,7 +1,7 @@
 /** Lists the messages of a network for ignored-audit.ts, each with the reasons why an action must consume it. */
 
 import { addTo } from "../../base/maps.ts";
-import type { IgnoredMessages, Link } from "../../engine/ignore/ignored.ts";
+import type { FilteredLink, IgnoredMessages } from "../../engine/ignore/ignored.ts";
 import { NOTE_TAGS } from "../../engine/parts/note-tags.ts";
 import type { PartStore } from "../../engine/parts/part-store.ts";
 import type { Renaming } from "../../engine/symmetry/renamings.ts";
@@ -12,9 +12,9 @@ import { show } from "../../spec/values/show.ts";
 import type { TriedDelivery } from "./ignored-deliveries.ts";
 
 /** The id of a message, and the link that it is sent on. */
-export interface Sent {
+export interface MessageOnLink {
   readonly message: number;
-  readonly link: Link;
+  readonly link: FilteredLink;
   readonly text: string;
   readonly waiting: readonly Waiting[];
 }
@@ -42,7 +42,7 @@ export function sentOn(
   parts: PartStore,
   ignored: IgnoredMessages,
   swaps: readonly Renaming[],
-): Map<number, readonly Sent[]> {
+): Map<number, readonly MessageOnLink[]> {
   parts.closeMessages(network.ordinal, swaps);
   const notes = [...parts.notes()].filter(([, kind]) => kind === network.ordinal);
   const isLookedInto = notes.some(([about]) => about === NOTE.network);
@@ -53,7 +53,7 @@ export function sentOn(
   for (const messages of [sentOnce, sentOnceWithMore])
     for (const message of messages)
       for (const swap of swaps) messages.add(parts.renameMessage(network.firstSlot, message, swap));
-  const all = new Map<number, Sent[]>();
+  const all = new Map<number, MessageOnLink[]>();
   for (let message = 0; message < parts.messageCount(network.ordinal); message++) {
     const value = parts.message(network.ordinal, message) as Addressed;
     const waiting: Waiting[] = [];
@@ -81,7 +81,7 @@ export function sentOn(
 
 export function wrongWith(
   { effect, isTaken, isAlwaysTaken }: TriedDelivery,
-  { waiting }: Sent,
+  { waiting }: MessageOnLink,
 ): string | null {
   if (effect !== null) return `but ${effect}`;
   const wrong = waiting.find(({ withFaults }) => !(withFaults ? isAlwaysTaken : isTaken));

@@ -1,7 +1,7 @@
 /** Finds the declarations of a spec that an expression may influence. */
 import { TEMPORAL_KINDS } from "../../spec/model/definitions.ts";
 import { keyName, type ParsedModule, propertyName } from "../lint/parsed-module.ts";
-import { isFunction, type Node, type NodeOf } from "../lint/syntax.ts";
+import { isFunction, type NodeOf, type SyntaxNode } from "../lint/syntax.ts";
 import { calls } from "./calls.ts";
 
 /** The call that declares a property, or "model" for everything else, such as an action or an initial value. */
@@ -12,7 +12,11 @@ const PROPERTY_METHODS = ["invariant", "stepProperty", "reachable", ...TEMPORAL_
 /** These options of a declaration change no step, and no answer of a property. */
 const DESCRIBING_OPTIONS = ["expected", "meaning", "explain"];
 
-export function dependentsOf(module: ParsedModule, node: Node, seen = new Set<Node>()): Dependent[] {
+export function dependentsOf(
+  module: ParsedModule,
+  node: SyntaxNode,
+  seen = new Set<SyntaxNode>(),
+): Dependent[] {
   if (seen.has(node)) return [];
   seen.add(node);
   const parent = module.parentOf(node);
@@ -26,7 +30,7 @@ export function dependentsOf(module: ParsedModule, node: Node, seen = new Set<No
 }
 
 /** The assumptions of a spec can only refuse its parameters. */
-function onlyDescribes(module: ParsedModule, node: Node): boolean {
+function onlyDescribes(module: ParsedModule, node: SyntaxNode): boolean {
   if (node.type !== "Property") return false;
   const key = keyName(node.key, node.computed) ?? "";
   const [, user] = module.ancestorsOf(node);
@@ -34,7 +38,7 @@ function onlyDescribes(module: ParsedModule, node: Node): boolean {
   return DESCRIBING_OPTIONS.includes(key) && calls(user, "action", "receive", ...PROPERTY_METHODS);
 }
 
-function onlyDeclaresGoals(node: Node): boolean {
+function onlyDeclaresGoals(node: SyntaxNode): boolean {
   if (node.type === "IfStatement") return !node.alternate && onlyDeclaresGoals(node.consequent);
   if (node.type === "BlockStatement") return node.body.length > 0 && node.body.every(onlyDeclaresGoals);
   return node.type === "ExpressionStatement" && calls(node.expression, "reachable");
@@ -42,22 +46,22 @@ function onlyDeclaresGoals(node: Node): boolean {
 
 /** A method of the spec itself may have the same name, and declare anything. */
 function declaresProperty(module: ParsedModule, call: NodeOf<"CallExpression">): boolean {
-  const isNamesake = (node: Node): boolean =>
+  const isNamesake = (node: SyntaxNode): boolean =>
     (node.type === "Property" || node.type === "MethodDefinition") &&
     keyName(node.key, node.computed) === propertyName(call.callee);
   return calls(call, ...PROPERTY_METHODS) && !module.nodes.some(isNamesake);
 }
 
 /** Returns the name of a function or a constant that has an effect only where the code uses that name; else null. */
-function nameOfDefinition(module: ParsedModule, node: Node): Node | null {
+function nameOfDefinition(module: ParsedModule, node: SyntaxNode): SyntaxNode | null {
   if (node.type === "FunctionDeclaration") return node.id ?? null;
   if (node.type !== "VariableDeclarator" || !node.init) return null;
-  const mayHaveEffect = (part: Node): boolean =>
+  const mayHaveEffect = (part: SyntaxNode): boolean =>
     part.start >= node.start && part.end <= node.end && hasEffect(module, part);
   return isFunction(node.init) || !module.nodes.some(mayHaveEffect) ? node.id : null;
 }
 
-function hasEffect(module: ParsedModule, node: Node): boolean {
+function hasEffect(module: ParsedModule, node: SyntaxNode): boolean {
   if (node.type !== "CallExpression")
     return ["AssignmentExpression", "UpdateExpression", "NewExpression"].includes(node.type);
   return node.callee.type !== "MemberExpression" || module.globalNameOf(node.callee.object) !== "Math";

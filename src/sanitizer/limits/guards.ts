@@ -1,10 +1,10 @@
 /** Recognizes a comparison with a limit that can only disable a step, as in `if (term > p.maxTerm) return`. */
 import type { ParsedModule } from "../lint/parsed-module.ts";
-import { isFunction, type Node } from "../lint/syntax.ts";
+import { isFunction, type SyntaxNode } from "../lint/syntax.ts";
 import { calls } from "./calls.ts";
 
 /** Whether the code around the expression `limit` only disables steps, and fewer of them if the limit is higher. */
-export function isGuard(module: ParsedModule, limit: Node): boolean {
+export function isGuard(module: ParsedModule, limit: SyntaxNode): boolean {
   const comparison = module.parentOf(limit)!;
   if (comparison.type !== "BinaryExpression" || !/^[<>]=?$/.test(comparison.operator)) return false;
   const valueBeyondLimit = comparison.operator.startsWith("<") === (comparison.left === limit);
@@ -12,7 +12,7 @@ export function isGuard(module: ParsedModule, limit: Node): boolean {
 }
 
 /** Whether the action returns no step, or the constraint is false, if the expression `node` has this value. */
-function blocksStep(module: ParsedModule, node: Node, value: boolean): boolean {
+function blocksStep(module: ParsedModule, node: SyntaxNode, value: boolean): boolean {
   const parent = module.parentOf(node)!;
   switch (parent.type) {
     case "UnaryExpression":
@@ -37,10 +37,10 @@ function blocksStep(module: ParsedModule, node: Node, value: boolean): boolean {
 }
 
 /** Whether `result` is returned by a helper, and each call of that helper blocks its step if it has this value. */
-function blocksCallers(module: ParsedModule, result: Node, value: boolean): boolean {
+function blocksCallers(module: ParsedModule, result: SyntaxNode, value: boolean): boolean {
   const helper = module.ancestorsOf(result).find(isFunction)!;
   const definition = helper.type === "FunctionDeclaration" ? helper : module.parentOf(helper)!;
-  const blocks = (read: Node): boolean => {
+  const blocks = (read: SyntaxNode): boolean => {
     const call = module.parentOf(read)!;
     return call.type === "CallExpression" && call.callee === read && blocksStep(module, call, value);
   };
@@ -48,13 +48,13 @@ function blocksCallers(module: ParsedModule, result: Node, value: boolean): bool
 }
 
 /** Returns the reads of the name that `definition` declares. Returns null if one is not behind it, and so could lead in a circle. */
-function laterReadsOf(module: ParsedModule, definition: Node): Node[] | null {
+function laterReadsOf(module: ParsedModule, definition: SyntaxNode): SyntaxNode[] | null {
   const isNamed = definition.type === "FunctionDeclaration" || definition.type === "VariableDeclarator";
   const reads = isNamed && definition.id ? module.readsOf(definition.id) : null;
   return reads?.every(({ start }) => start >= definition.end) ? reads : null;
 }
 
-function returnsNothing(module: ParsedModule, statement: Node): boolean {
+function returnsNothing(module: ParsedModule, statement: SyntaxNode): boolean {
   if (statement.type === "BlockStatement")
     return statement.body.length === 1 && returnsNothing(module, statement.body[0]);
   return (
@@ -62,17 +62,17 @@ function returnsNothing(module: ParsedModule, statement: Node): boolean {
   );
 }
 
-function isNothing(module: ParsedModule, node: Node): boolean {
+function isNothing(module: ParsedModule, node: SyntaxNode): boolean {
   return ["void 0", "false", "null"].includes(module.textOf(node));
 }
 
-function isResult(module: ParsedModule, node: Node): boolean {
+function isResult(module: ParsedModule, node: SyntaxNode): boolean {
   const { type } = module.parentOf(node)!;
   return type === "ReturnStatement" || type === "ArrowFunctionExpression";
 }
 
 /** Whether the function around `node` disables the step by returning nothing. Other callers could then choose another step. */
-function blocksByReturning(module: ParsedModule, node: Node): boolean {
+function blocksByReturning(module: ParsedModule, node: SyntaxNode): boolean {
   const around = module.ancestorsOf(node).find(isFunction);
   const call = around === undefined ? null : module.parentOf(around);
   if (calls(call, "every")) return blocksStep(module, call!, false);

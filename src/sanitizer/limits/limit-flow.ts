@@ -3,7 +3,7 @@
  * as their limit. All of these grow with the parameter. The flow ends at the expressions that do something else with it.
  */
 import { keyName, type ParsedModule, propertyName } from "../lint/parsed-module.ts";
-import { isFunction, type Node, type NodeOf } from "../lint/syntax.ts";
+import { isFunction, type NodeOf, type SyntaxNode } from "../lint/syntax.ts";
 import { argumentOf, calls, declaresLimit } from "./calls.ts";
 import { readsInPattern, readsOfField, readsOfParameter } from "./reads.ts";
 
@@ -12,22 +12,22 @@ type Held = "number" | "bound";
 
 export class LimitFlow {
   /** The expressions whose number the code around them uses. */
-  readonly numbers: Node[] = [];
+  readonly numbers: SyntaxNode[] = [];
   /** The calls of `s.within` on a bound with this limit. */
-  readonly tests: Node[] = [];
+  readonly tests: SyntaxNode[] = [];
   readonly #module: ParsedModule;
   readonly #parameter: string;
-  readonly #isTrusted: (node: Node) => boolean;
-  readonly #seen = { number: new Set<Node>(), bound: new Set<Node>() };
+  readonly #isTrusted: (node: SyntaxNode) => boolean;
+  readonly #seen = { number: new Set<SyntaxNode>(), bound: new Set<SyntaxNode>() };
 
-  constructor(module: ParsedModule, parameter: string, isTrusted: (node: Node) => boolean) {
+  constructor(module: ParsedModule, parameter: string, isTrusted: (node: SyntaxNode) => boolean) {
     this.#module = module;
     this.#parameter = parameter;
     this.#isTrusted = isTrusted;
     this.#follow(readsOfParameter(module, parameter), "number");
   }
 
-  #follow(nodes: readonly Node[], held: Held): void {
+  #follow(nodes: readonly SyntaxNode[], held: Held): void {
     for (const node of nodes) {
       if (this.#seen[held].has(node)) continue;
       this.#seen[held].add(node);
@@ -38,7 +38,7 @@ export class LimitFlow {
   }
 
   /** Follows `node` one step. Returns false if the flow ends here. */
-  #passesOn(node: Node, held: Held): boolean {
+  #passesOn(node: SyntaxNode, held: Held): boolean {
     const parent = this.#module.parentOf(node)!;
     switch (parent.type) {
       case "VariableDeclarator":
@@ -60,7 +60,7 @@ export class LimitFlow {
     }
   }
 
-  #assigns(target: Node, held: Held): boolean {
+  #assigns(target: SyntaxNode, held: Held): boolean {
     if (target.type === "ObjectPattern") {
       this.#follow(readsInPattern(this.#module, target, "limit"), "number");
       return true;
@@ -80,14 +80,14 @@ export class LimitFlow {
   }
 
   /** Matches an option of a trusted function, and a parameter that a refinement map gives to the abstract spec. */
-  #isOption(field: Node): boolean {
+  #isOption(field: SyntaxNode): boolean {
     const [, user, holder] = this.#module.ancestorsOf(field);
     if (holder?.type === "Property" && keyName(holder.key, holder.computed) === "parameters") return true;
     const callee = user.type === "CallExpression" ? this.#module.declaredValueOf(user.callee) : null;
     return callee !== null && this.#isTrusted(callee);
   }
 
-  #becomesArgument(call: NodeOf<"CallExpression">, node: Node, held: Held): boolean {
+  #becomesArgument(call: NodeOf<"CallExpression">, node: SyntaxNode, held: Held): boolean {
     if (declaresLimit(call) && argumentOf(call, 1) === node) {
       this.#follow([call], "bound");
       return true;
@@ -104,7 +104,7 @@ export class LimitFlow {
   }
 
   /** Returns each read of a field `limit`, unless it evidently belongs to one declaration. The flow reaches those itself. */
-  #limitsOfUnknownBounds(): Node[] {
+  #limitsOfUnknownBounds(): SyntaxNode[] {
     return readsOfField(this.#module, "limit").filter(
       (read) => read.type !== "MemberExpression" || !declaresLimit(this.#module.declaredValueOf(read.object)),
     );

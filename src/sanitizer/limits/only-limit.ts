@@ -8,7 +8,7 @@
  */
 import type { Position } from "../lint/edits.ts";
 import { keyName, type ParsedModule } from "../lint/parsed-module.ts";
-import type { Node } from "../lint/syntax.ts";
+import type { SyntaxNode } from "../lint/syntax.ts";
 import { type Dependent, dependentsOf } from "./dependents.ts";
 import { isGuard } from "./guards.ts";
 import { LimitFlow } from "./limit-flow.ts";
@@ -16,7 +16,7 @@ import { LimitFlow } from "./limit-flow.ts";
 export interface SpecCode {
   readonly module: ParsedModule;
   /** Whether a node is in code that is known to handle "any". */
-  readonly isTrusted: (node: Node) => boolean;
+  readonly isTrusted: (node: SyntaxNode) => boolean;
 }
 
 /** A place at which a parameter is more than a limit. Its positions refer to the bundle as esbuild printed it. */
@@ -44,7 +44,7 @@ export function isOnlyLimit(parameter: string, code: SpecCode): boolean {
 
 export function otherUsesOf(parameter: string, { module, isTrusted }: SpecCode): OtherUse[] {
   const { numbers, tests } = new LimitFlow(module, parameter, isTrusted);
-  const isAllowed = (number: Node): boolean =>
+  const isAllowed = (number: SyntaxNode): boolean =>
     isGuard(module, number) || isTested(module, number, TESTS_FOR_ZERO);
   const ofNumbers = numbers
     .filter((number) => !isTrusted(number) && !isAllowed(number))
@@ -55,7 +55,7 @@ export function otherUsesOf(parameter: string, { module, isTrusted }: SpecCode):
   return [...ofNumbers, ...ofTests].filter((use) => use.changesModel || use.propertyLines.length > 0);
 }
 
-function useAt(module: ParsedModule, node: Node, dependents: readonly Dependent[]): OtherUse {
+function useAt(module: ParsedModule, node: SyntaxNode, dependents: readonly Dependent[]): OtherUse {
   const declarations = dependents.filter((one) => one !== "model");
   return {
     position: module.edits.positionOf(node.start),
@@ -67,13 +67,13 @@ function useAt(module: ParsedModule, node: Node, dependents: readonly Dependent[
 }
 
 /** `p.maxTerm - 1 > 0` is no such test. */
-function isTested(module: ParsedModule, number: Node, tests: readonly string[]): boolean {
+function isTested(module: ParsedModule, number: SyntaxNode, tests: readonly string[]): boolean {
   const parent = module.parentOf(number)!;
   if (number.type !== "MemberExpression" || parent.type !== "BinaryExpression") return false;
   return tests.includes(`${parent.operator} ${module.textOf(parent.right)}`);
 }
 
-function isCounted(module: ParsedModule, number: Node): boolean {
+function isCounted(module: ParsedModule, number: SyntaxNode): boolean {
   const [parent, around] = module.ancestorsOf(number);
   if (parent.type === "Property") return keyName(parent.key, parent.computed) === "length";
   if (parent.type === "CallExpression" || parent.type === "NewExpression")

@@ -5,7 +5,7 @@
 import { RUNTIME } from "./hooks.ts";
 import { type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
-import { hasPart, isFunction, type Node, type NodeOf } from "./syntax.ts";
+import { hasPart, isFunction, type NodeOf, type SyntaxNode } from "./syntax.ts";
 
 /** esbuild prints `undefined` like this. */
 const UNDEFINED = "void 0";
@@ -30,11 +30,11 @@ function watchAbsence(module: ParsedModule, { left, right }: NodeOf<"BinaryExpre
     module.edits.wrap(operand, `${RUNTIME}.${hook}(`, `, ${JSON.stringify(name)})`);
 }
 
-function isAbsent(module: ParsedModule, node: Node): boolean {
+function isAbsent(module: ParsedModule, node: SyntaxNode): boolean {
   return [UNDEFINED, "null"].includes(module.textOf(node));
 }
 
-function isAlsoCompared(module: ParsedModule, operand: Node, other: string): boolean {
+function isAlsoCompared(module: ParsedModule, operand: SyntaxNode, other: string): boolean {
   const texts = [module.textOf(operand), other];
   return hasPart(
     scopeOf(module, operand),
@@ -45,7 +45,7 @@ function isAlsoCompared(module: ParsedModule, operand: Node, other: string): boo
 }
 
 /** Returns `votedFor` for the field `me.votedFor`, and for the variable `s.get(votedFor, i)`. Otherwise returns null. */
-function nameOfStored(module: ParsedModule, node: Node): string | null {
+function nameOfStored(module: ParsedModule, node: SyntaxNode): string | null {
   if (node.type === "MemberExpression") return node.computed ? null : propertyName(node);
   if (node.type !== "CallExpression" || propertyName(node.callee) !== "get") return null;
   const [variable] = node.arguments;
@@ -57,11 +57,11 @@ function nameOfStored(module: ParsedModule, node: Node): string | null {
   return isVariable ? module.textOf(variable) : null;
 }
 
-function nameOfSearch(node: Node): string | null {
+function nameOfSearch(node: SyntaxNode): string | null {
   const name = node.type === "CallExpression" ? propertyName(node.callee) : null;
   return SEARCHES.test(name ?? "") ? name : null;
 }
 
-function scopeOf(module: ParsedModule, node: Node): Node {
+function scopeOf(module: ParsedModule, node: SyntaxNode): SyntaxNode {
   return module.ancestorsOf(node).find(isFunction) ?? module.program;
 }

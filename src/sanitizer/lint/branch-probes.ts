@@ -5,11 +5,11 @@
  * rest of a block after a statement that may leave it. Code that runs only for a failure is no branch, because a pass
  * never runs it.
  */
-import type { Position, Span } from "./edits.ts";
+import type { Position, TextSpan } from "./edits.ts";
 import { RUNTIME } from "./hooks.ts";
 import { keyName, type ParsedModule } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
-import { isFunction, type Node, partsOf } from "./syntax.ts";
+import { isFunction, partsOf, type SyntaxNode } from "./syntax.ts";
 
 /** The first and the last character of some code, in the bundle as esbuild printed it. */
 export type Extent = readonly [first: Position, last: Position];
@@ -22,8 +22,8 @@ export interface BranchProbe {
 
 interface Branch {
   /** One expression, or consecutive statements. */
-  readonly nodes: readonly Node[];
-  readonly condition: Node | null;
+  readonly nodes: readonly SyntaxNode[];
+  readonly condition: SyntaxNode | null;
 }
 
 const RAN = "__branchRan";
@@ -34,7 +34,10 @@ export function probing(probes: BranchProbe[]): Rule {
     // The other rules have now made their edits, so a probe can avoid the code that they replace.
     finish() {
       const { edits } = module;
-      const extentOf = ({ start, end }: Span): Extent => [edits.positionOf(start), edits.positionOf(end - 1)];
+      const extentOf = ({ start, end }: TextSpan): Extent => [
+        edits.positionOf(start),
+        edits.positionOf(end - 1),
+      ];
       for (const { nodes, condition } of module.nodes
         .filter((node) => module.isOwn(node))
         .flatMap(branchesOf)) {
@@ -51,7 +54,7 @@ export function probing(probes: BranchProbe[]): Rule {
   });
 }
 
-function branchesOf(node: Node): Branch[] {
+function branchesOf(node: SyntaxNode): Branch[] {
   if (isFunction(node)) return [branchAt(node.body, null)];
   switch (node.type) {
     case "IfStatement":
@@ -74,11 +77,11 @@ function branchesOf(node: Node): Branch[] {
   }
 }
 
-function branchAt(body: Node, condition: Node | null): Branch {
+function branchAt(body: SyntaxNode, condition: SyntaxNode | null): Branch {
   return { nodes: body.type === "BlockStatement" ? body.body : [body], condition };
 }
 
-function restsOf(statements: readonly Node[]): Branch[] {
+function restsOf(statements: readonly SyntaxNode[]): Branch[] {
   // A function declaration does not run where it stands.
   const executed = statements.filter(({ type }) => type !== "FunctionDeclaration");
   return executed.flatMap((statement, at) => {
@@ -87,13 +90,13 @@ function restsOf(statements: readonly Node[]): Branch[] {
   });
 }
 
-function mayLeave(node: Node): boolean {
+function mayLeave(node: SyntaxNode): boolean {
   if (isFunction(node)) return false;
   return /^(Return|Break|Continue)Statement$/.test(node.type) || partsOf(node).some(mayLeave);
 }
 
 /** Whether a branch only throws, only returns `false`, or belongs to the option `explain` of a property. */
-function isOfFailure(module: ParsedModule, first: Node): boolean {
+function isOfFailure(module: ParsedModule, first: SyntaxNode): boolean {
   if (first.type === "ThrowStatement" || ["false", "return false;"].includes(module.textOf(first)))
     return true;
   return module
@@ -102,7 +105,7 @@ function isOfFailure(module: ParsedModule, first: Node): boolean {
 }
 
 /** `call` returns nothing. A statement gets only a prefix, because another rule may replace its end. */
-function insertProbe(module: ParsedModule, node: Node, call: string): void {
+function insertProbe(module: ParsedModule, node: SyntaxNode, call: string): void {
   if (!/(Statement|Declaration)$/.test(node.type))
     return module.edits.wrapOutermost(node, `(${call}, (`, "))");
   const isInList = ["BlockStatement", "SwitchCase"].includes(module.parentOf(node)!.type);

@@ -1,7 +1,14 @@
 /** Refuses a callback that makes `every`, `some` or a similar method constant, such as a callback without `return`. */
 import { keyName, type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
-import { type FunctionNode, hasPart, isFunction, type Node, type NodeOf, returnsValue } from "./syntax.ts";
+import {
+  type FunctionNode,
+  hasPart,
+  isFunction,
+  type NodeOf,
+  returnsValue,
+  type SyntaxNode,
+} from "./syntax.ts";
 
 const TESTS: ReadonlySet<string | null> = new Set([
   ...["every", "some", "filter", "filterNot", "count", "find", "findIndex", "findLast", "findLastIndex"],
@@ -12,7 +19,7 @@ const MAP_TESTS = /^(every|some|count|filter(Not)?|find(Key)?|forEach|map|reject
 export const callbacks: Rule = (module) => {
   /** The names of the methods that the spec defines. Their meaning is unknown, so their calls are not refused. */
   const ownMethods = new Set<string | null>();
-  const suspects: [method: string, at: Node, message: string][] = [];
+  const suspects: [method: string, at: SyntaxNode, message: string][] = [];
   const noteMethod = (node: NodeOf<"Property" | "MethodDefinition" | "PropertyDefinition">): void => {
     if (node.value && module.isOwn(node) && isFunction(module.declaredValueOf(node.value) ?? node.value))
       ownMethods.add(keyName(node.key, node.computed));
@@ -44,14 +51,14 @@ export const callbacks: Rule = (module) => {
   };
 };
 
-const answers = (node: Node): boolean => returnsValue(node) || node.type === "ThrowStatement";
+const answers = (node: SyntaxNode): boolean => returnsValue(node) || node.type === "ThrowStatement";
 
 /** Whether a function reads a field of its only parameter, which shows that it does not expect a number. */
 function readsField(module: ParsedModule, { params }: FunctionNode): boolean {
   if (params.length !== 1) return false;
   if (params[0].type === "ObjectPattern") return true;
   return (module.variableOf(params[0])?.references ?? []).some(({ identifier }) => {
-    const parent = module.parentOf(identifier as Node)!;
+    const parent = module.parentOf(identifier as SyntaxNode)!;
     const name =
       parent.type === "MemberExpression" && parent.object === identifier ? propertyName(parent) : null;
     return name !== null && !(name in Number.prototype);

@@ -4,10 +4,10 @@ import { keyName, type ParsedModule, propertyName, type Variable } from "./parse
 import {
   isFunction,
   lastOptionalLink,
-  type Node,
   type NodeOf,
   PRIMITIVE,
   partsOf,
+  type SyntaxNode,
   targetsOf,
 } from "./syntax.ts";
 
@@ -23,11 +23,11 @@ const READING = /^((get|to[A-Z]|pad|substr|replace)\w*|has|count|join|slice|spli
 
 const WITH_EFFECT = /^((TaggedTemplate|Yield|Await|This)Expression|AssignmentPattern|ThrowStatement)$/;
 
-export type Call = NodeOf<"CallExpression" | "NewExpression">;
+export type CallSyntax = NodeOf<"CallExpression" | "NewExpression">;
 
 export class ClockFlow {
   /** The expressions whose values must be plain data. */
-  readonly data: Node[] = [];
+  readonly data: SyntaxNode[] = [];
   /** The variables that the clock's value flows into. These count as only printed until a use shows otherwise. */
   readonly followed = new Set<Variable>();
   readonly #module: ParsedModule;
@@ -36,7 +36,7 @@ export class ClockFlow {
     this.#module = module;
   }
 
-  isOnlyPrinted(node: Node): boolean {
+  isOnlyPrinted(node: SyntaxNode): boolean {
     const parent = this.#module.parentOf(node)!;
     switch (parent.type) {
       case "ExpressionStatement":
@@ -96,7 +96,7 @@ export class ClockFlow {
   }
 
   /** Whether the function that contains `node` has a name, and every use of that name is only printed. */
-  #isPrintedResult(node: Node): boolean {
+  #isPrintedResult(node: SyntaxNode): boolean {
     const parent = this.#module.parentOf(node)!;
     if (!isFunction(node)) return this.#isPrintedResult(parent);
     if (node.id && !this.#isPrintedVariable(node.id)) return false;
@@ -104,7 +104,7 @@ export class ClockFlow {
     return parent.type === "VariableDeclarator" && this.#isPrintedVariable(parent.id);
   }
 
-  #isPrintedByCall(call: Call, node: Node): boolean {
+  #isPrintedByCall(call: CallSyntax, node: SyntaxNode): boolean {
     const { callee } = call;
     const called = constantValueOf(this.#module, callee);
     if (callee === node) {
@@ -137,7 +137,7 @@ export class ClockFlow {
   }
 
   /** Whether a variable is only printed. `a.b` qualifies if `a` holds an object literal and is only printed. */
-  #isPrintedVariable(target: Node): boolean {
+  #isPrintedVariable(target: SyntaxNode): boolean {
     const variable = this.#module.variableOf(target.type === "MemberExpression" ? target.object : target);
     if (variable === null) return false;
     if (target.type === "MemberExpression" && !isPlainLiteral(constantValueOf(this.#module, target.object)))
@@ -145,12 +145,12 @@ export class ClockFlow {
     if (this.followed.has(variable)) return true;
     this.followed.add(variable);
     return variable.references.every(
-      (one) => one.isWriteOnly() || this.isOnlyPrinted(one.identifier as Node),
+      (one) => one.isWriteOnly() || this.isOnlyPrinted(one.identifier as SyntaxNode),
     );
   }
 
   /** Whether a statement does nothing but print, and assign variables that are only printed. */
-  #onlyPrints(statement: Node): boolean {
+  #onlyPrints(statement: SyntaxNode): boolean {
     if (statement.type === "EmptyStatement") return true;
     if (statement.type === "BlockStatement") return statement.body.every((one) => this.#onlyPrints(one));
     if (statement.type === "IfStatement")
@@ -169,7 +169,7 @@ export class ClockFlow {
   }
 
   /** Whether the rest of the function after a statement only prints. */
-  #skipsOnlyPrints(statement: Node): boolean {
+  #skipsOnlyPrints(statement: SyntaxNode): boolean {
     const parent = this.#module.parentOf(statement)!;
     if (parent.type === "IfStatement") return this.#skipsOnlyPrints(parent);
     if (parent.type !== "BlockStatement") return isFunction(parent);
@@ -177,13 +177,13 @@ export class ClockFlow {
     return rest.every((one) => this.#onlyPrints(one)) && this.#skipsOnlyPrints(parent);
   }
 
-  #isPrintOrNote(node: Node): boolean {
+  #isPrintOrNote(node: SyntaxNode): boolean {
     const isNote = node.type === "AssignmentExpression" || node.type === "UpdateExpression";
     return (isNote || (node.type === "CallExpression" && isPrint(this.#module, node))) && this.#isInert(node);
   }
 
   /** Whether an expression changes nothing but variables that are only printed, so that a clock may decide if it runs. */
-  #isInert(node: Node): boolean {
+  #isInert(node: SyntaxNode): boolean {
     if (node.type === "UpdateExpression" && !this.#isPrintedVariable(node.argument)) return false;
     if (
       node.type === "AssignmentExpression" &&
@@ -199,13 +199,13 @@ export class ClockFlow {
     const isAssignment = node.type === "AssignmentExpression";
     for (const one of this.#module.variableOf(isAssignment ? node.left : node)?.references ?? [])
       if (one.isReadOnly() && (isAssignment || one.identifier === node))
-        this.data.push(one.identifier as Node);
+        this.data.push(one.identifier as SyntaxNode);
     const deletes = node.type === "UnaryExpression" && node.operator === "delete";
     return !deletes && !WITH_EFFECT.test(node.type) && partsOf(node).every((one) => this.#isInert(one));
   }
 
   /** Whether a value is inert, and is no object or function of the spec, through which later code could have effects. */
-  #isHarmless(value: Node): boolean {
+  #isHarmless(value: SyntaxNode): boolean {
     if (value.type === "Identifier") return this.followed.has(this.#module.variableOf(value)!);
     if (value.type !== "CallExpression" && value.type !== "NewExpression")
       return PRIMITIVE.test(value.type) && this.#isInert(value);
@@ -216,7 +216,7 @@ export class ClockFlow {
   }
 }
 
-export function isClock(module: ParsedModule, call: Call): boolean {
+export function isClock(module: ParsedModule, call: CallSyntax): boolean {
   const name = propertyName(call.callee) ?? rootNameOf(module, call.callee);
   return (
     CLOCKS.test(name ?? "") &&
@@ -225,21 +225,21 @@ export function isClock(module: ParsedModule, call: Call): boolean {
   );
 }
 
-function isPrint(module: ParsedModule, { callee }: Call): boolean {
+function isPrint(module: ParsedModule, { callee }: CallSyntax): boolean {
   const root = rootNameOf(module, constantValueOf(module, callee) ?? callee);
   return root === "console" || (root === "process" && propertyName(callee) === "write");
 }
 
-function isConversion(module: ParsedModule, call: Call): boolean {
+function isConversion(module: ParsedModule, call: CallSyntax): boolean {
   return CONVERSIONS.includes(rootNameOf(module, call.callee) ?? "") || isClock(module, call);
 }
 
-function usesArguments(node: Node): boolean {
+function usesArguments(node: SyntaxNode): boolean {
   return node.type === "Identifier" ? node.name === "arguments" : partsOf(node).some(usesArguments);
 }
 
 /** Returns the global or imported name at the start of `a.b.c`, or null. */
-function rootNameOf(module: ParsedModule, node: Node): string | null {
+function rootNameOf(module: ParsedModule, node: SyntaxNode): string | null {
   const imported = module.importOf(node);
   if (imported !== null) return imported.name;
   return (
@@ -248,7 +248,7 @@ function rootNameOf(module: ParsedModule, node: Node): string | null {
 }
 
 /** Returns the initializer or function that an identifier always stands for, or null. */
-function constantValueOf(module: ParsedModule, node: Node): Node | null {
+function constantValueOf(module: ParsedModule, node: SyntaxNode): SyntaxNode | null {
   const { defs = [], references = [] } = module.variableOf(node) ?? {};
   const isConstant = defs.length === 1 && references.every((one) => !one.isWrite() || one.init);
   const isDestructured = defs[0]?.type === "Variable" && defs[0].node.id.type !== "Identifier";
@@ -256,7 +256,7 @@ function constantValueOf(module: ParsedModule, node: Node): Node | null {
 }
 
 /** Whether an object has no method, getter, setter or prototype, which could reach its fields through `this`. */
-function isPlainLiteral(node: Node | null): boolean {
+function isPlainLiteral(node: SyntaxNode | null): boolean {
   if (node?.type !== "ObjectExpression") return false;
   return node.properties.every(
     (one) =>

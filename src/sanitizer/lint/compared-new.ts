@@ -5,7 +5,7 @@
 import { RUNTIME } from "./hooks.ts";
 import { type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
-import { type Node, type NodeOf, partsOf } from "./syntax.ts";
+import { type NodeOf, partsOf, type SyntaxNode } from "./syntax.ts";
 
 const MAKERS = ["List", "Map", "Set", "OrderedMap", "OrderedSet", "Stack", "value", "changed"];
 
@@ -35,21 +35,21 @@ function passFields(module: ParsedModule, call: NodeOf<"CallExpression" | "NewEx
   module.edits.wrapOutermost(fields, `${RUNTIME}.recordFields(${module.textOf(call.callee)}, (`, "))");
 }
 
-function isImported(module: ParsedModule, node: Node, names: readonly string[]): boolean {
+function isImported(module: ParsedModule, node: SyntaxNode, names: readonly string[]): boolean {
   const imported = module.importOf(node);
   return imported?.from.startsWith("file:") === true && names.includes(imported.name);
 }
 
-function isFactory(module: ParsedModule, callee: Node): boolean {
+function isFactory(module: ParsedModule, callee: SyntaxNode): boolean {
   const value = module.declaredValueOf(callee);
   return value?.type === "CallExpression" && isImported(module, value.callee, ["Record"]);
 }
 
-function isMaker(module: ParsedModule, callee: Node): boolean {
+function isMaker(module: ParsedModule, callee: SyntaxNode): boolean {
   return isFactory(module, callee) || isImported(module, callee, MAKERS);
 }
 
-function searchesArray(callee: Node): boolean {
+function searchesArray(callee: SyntaxNode): boolean {
   if (callee.type !== "MemberExpression") return false;
   const { object } = callee;
   return (

@@ -13,9 +13,9 @@ import {
   hasPart,
   isFunction,
   lastOptionalLink,
-  type Node,
   type NodeOf,
   returnsValue,
+  type SyntaxNode,
 } from "./syntax.ts";
 
 type Call = NodeOf<"CallExpression">;
@@ -53,11 +53,11 @@ const NOT_BOXED = /^(Literal|TemplateLiteral|SpreadElement|(Object|Array|Class)E
 export const discarded: Rule = (module) => {
   const { edits } = module;
   /** Wraps a call so that the run-time function named `check` receives its result and the values of `operands`. */
-  const pass = (check: string, whole: Node, operands: readonly Node[]): void => {
+  const pass = (check: string, whole: SyntaxNode, operands: readonly SyntaxNode[]): void => {
     edits.wrap(whole, `${RUNTIME}.${check}(${RUNTIME}.box(${whole.end}), `, ")");
     for (const operand of operands) edits.wrap(operand, `${RUNTIME}.put(${whole.end}, (`, "))");
   };
-  const noteReturned = (returned: Node | null | undefined): void => {
+  const noteReturned = (returned: SyntaxNode | null | undefined): void => {
     if (!returned) return;
     if (returned.type === "ConditionalExpression")
       for (const branch of [returned.consequent, returned.alternate]) noteReturned(branch);
@@ -105,7 +105,7 @@ export const discarded: Rule = (module) => {
 };
 
 /** If `value` comes from a method such as `push`, directly or via a local variable, returns its name; else null. */
-function copyingMethodOf(module: ParsedModule, value: Node | null | undefined): string | null {
+function copyingMethodOf(module: ParsedModule, value: SyntaxNode | null | undefined): string | null {
   if (value?.type === "ChainExpression") return copyingMethodOf(module, value.expression);
   if (value?.type === "CallExpression") {
     const method = propertyName(value.callee);
@@ -114,22 +114,22 @@ function copyingMethodOf(module: ParsedModule, value: Node | null | undefined): 
   const uses = (value && module.variableOf(value)?.references) ?? [];
   // If the variable is passed to a call or put into a literal, its value may be stored, so the copy need not be lost.
   const mayBeStored = uses.some(({ identifier }) =>
-    /^(Call|New|Array)Expression$|^Property$/.test(module.parentOf(identifier as Node)!.type),
+    /^(Call|New|Array)Expression$|^Property$/.test(module.parentOf(identifier as SyntaxNode)!.type),
   );
   const writes = uses.flatMap(({ writeExpr }) =>
-    writeExpr?.type === "Identifier" ? [] : [writeExpr as Node],
+    writeExpr?.type === "Identifier" ? [] : [writeExpr as SyntaxNode],
   );
   return mayBeStored ? null : (writes.map((one) => copyingMethodOf(module, one)).find(Boolean) ?? null);
 }
 
 /** Whether `returned` is also stored outside the function, so that the caller may ignore the result. */
-function isKept(module: ParsedModule, returned: Node): boolean {
+function isKept(module: ParsedModule, returned: SyntaxNode): boolean {
   if (returned.type === "AssignmentExpression")
     return returned.left.type === "MemberExpression" || module.isCaptured(returned.left);
   if (returned.type === "MemberExpression")
     return ["ThisExpression", "Identifier"].includes(returned.object.type);
   const isAssignedOutside = module.variableOf(returned)?.references.some(({ identifier }) => {
-    const parent = module.parentOf(identifier as Node)!;
+    const parent = module.parentOf(identifier as SyntaxNode)!;
     return parent.type === "AssignmentExpression" && parent.right === identifier && isKept(module, parent);
   });
   return isAssignedOutside === true || module.isCaptured(returned);
@@ -138,7 +138,7 @@ function isKept(module: ParsedModule, returned: Node): boolean {
 const isChange = ({ callee }: Call): boolean =>
   callee.type === "MemberExpression" && callee.object.type !== "Super" && CHANGES.has(propertyName(callee));
 
-function fateOf(module: ParsedModule, node: Node): Fate {
+function fateOf(module: ParsedModule, node: SyntaxNode): Fate {
   const parent = module.parentOf(node)!;
   switch (parent.type) {
     case "ExpressionStatement":
@@ -178,9 +178,9 @@ function dropsResults(module: ParsedModule, call: Call): boolean {
 }
 
 /** Whether a local variable is read only to compute its own next value, as in a loop whose result is never used. */
-function isOnlyAccumulated(module: ParsedModule, name: Node): boolean {
+function isOnlyAccumulated(module: ParsedModule, name: SyntaxNode): boolean {
   const variable = module.variableOf(name)!;
-  const feedsItself = (node: Node): boolean =>
+  const feedsItself = (node: SyntaxNode): boolean =>
     module
       .ancestorsOf(node)
       .some(
@@ -191,7 +191,7 @@ function isOnlyAccumulated(module: ParsedModule, name: Node): boolean {
       );
   return (
     variable.scope.variableScope.type === "function" &&
-    variable.references.every((one) => !one.isRead() || feedsItself(one.identifier as Node))
+    variable.references.every((one) => !one.isRead() || feedsItself(one.identifier as SyntaxNode))
   );
 }
 
@@ -205,7 +205,7 @@ function fateOfStore(module: ParsedModule, assignment: NodeOf<"AssignmentExpress
     module.isCaptured(assignment.left) || around.slice(0, depth).some(({ type }) => LOOPS.includes(type));
   if (isRepeated) return isOnlyAccumulated(module, assignment.left) ? "unread" : "used";
   const mayBeRead = variable.references.some(({ identifier }, at) => {
-    const node = identifier as Node;
+    const node = identifier as SyntaxNode;
     return module.isCaptured(node) || (variable.references[at].isRead() && node.start >= assignment.end);
   });
   if (mayBeRead) return "used";

@@ -1,10 +1,11 @@
 /** Recognizes a call that only tests whether a function throws: `try { append(log, e); return true; } catch { ... }`. */
 import type { ParsedModule } from "./parsed-module.ts";
-import { isFunction, type Node, type NodeOf, partsOf } from "./syntax.ts";
+import { isFunction, type NodeOf, partsOf, type SyntaxNode } from "./syntax.ts";
 
 type Call = NodeOf<"CallExpression">;
 
-const isInside = (node: Node, outer: Node): boolean => outer.start <= node.start && node.end <= outer.end;
+const isInside = (node: SyntaxNode, outer: SyntaxNode): boolean =>
+  outer.start <= node.start && node.end <= outer.end;
 
 /**
  * Whether a call with an unused result is a dry run. It must be in a `try` that has a `catch`. And the function must not
@@ -23,14 +24,14 @@ export function isDryRun(module: ParsedModule, call: Call): boolean {
 }
 
 /** Returns all uses of the variables that occur in an expression. */
-function usesOfVariablesIn(module: ParsedModule, node: Node): Node[] {
+function usesOfVariablesIn(module: ParsedModule, node: SyntaxNode): SyntaxNode[] {
   if (node.type !== "Identifier") return partsOf(node).flatMap((part) => usesOfVariablesIn(module, part));
-  return module.variableOf(node)?.references.map(({ identifier }) => identifier as Node) ?? [];
+  return module.variableOf(node)?.references.map(({ identifier }) => identifier as SyntaxNode) ?? [];
 }
 
 /** Whether `use` is in a statement that calls the same function again, as the real run after a dry run does. */
-function isInRepetition(module: ParsedModule, use: Node, { callee }: Call): boolean {
-  const calls = (node: Node): boolean =>
+function isInRepetition(module: ParsedModule, use: SyntaxNode, { callee }: Call): boolean {
+  const calls = (node: SyntaxNode): boolean =>
     (node.type === "CallExpression" && module.textOf(node.callee) === module.textOf(callee)) ||
     partsOf(node).some(calls);
   return calls(module.ancestorsOf(use).find(({ type }) => /(Statement|Declaration)$/.test(type))!);

@@ -5,7 +5,7 @@
  * source.
  */
 
-export interface Span {
+export interface TextSpan {
   readonly start: number;
   readonly end: number;
 }
@@ -32,7 +32,7 @@ const CLOSES = 0;
 const OPENS = 1;
 const REPLACES = 2;
 
-interface Edit extends Span {
+interface Edit extends TextSpan {
   readonly text: string;
   readonly role: number;
   /** Sorts the edits of one offset and role: inner spans close first and open last. */
@@ -52,27 +52,27 @@ export class Edits {
   }
 
   /** Puts text around a span. Of two wrappers of the same span, the one added first is the outer one. */
-  wrap(span: Span, before: string, after: string): void {
+  wrap(span: TextSpan, before: string, after: string): void {
     this.insertBefore(span, before);
     this.insertAfter(span, after);
   }
 
   /** Like `wrap`, but goes outside all other wrappers of the span, even those that were added earlier. */
-  wrapOutermost({ start, end }: Span, before: string, after: string): void {
+  wrapOutermost({ start, end }: TextSpan, before: string, after: string): void {
     this.#add({ start, end: start, text: before, role: OPENS, rank: -end, sequence: ~this.#edits.length });
     this.#add({ start: end, end, text: after, role: CLOSES, rank: -start, sequence: this.#edits.length });
   }
 
-  insertBefore({ start, end }: Span, text: string): void {
+  insertBefore({ start, end }: TextSpan, text: string): void {
     this.#add({ start, end: start, text, role: OPENS, rank: -end, sequence: this.#edits.length });
   }
 
-  insertAfter({ start, end }: Span, text: string): void {
+  insertAfter({ start, end }: TextSpan, text: string): void {
     this.#add({ start: end, end, text, role: CLOSES, rank: -start, sequence: -this.#edits.length });
   }
 
   /** Replaces a span, which must not contain another edit. The span's line breaks are kept, after the new text. */
-  replace({ start, end }: Span, text: string): void {
+  replace({ start, end }: TextSpan, text: string): void {
     this.#add({ start, end, text, role: REPLACES, rank: end, sequence: this.#edits.length });
   }
 

@@ -9,7 +9,7 @@ import { isStandardFault } from "../../spec/faults/index.ts";
 import { computesWith } from "../../spec/source-facts.ts";
 import { keyName, type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
-import type { Node, NodeOf } from "./syntax.ts";
+import type { NodeOf, SyntaxNode } from "./syntax.ts";
 
 /** The comparisons that give one answer for all positive amounts, with the amount on the left. */
 const TESTS_FOR_ZERO = ["> 0", "<= 0", "=== 0", "!== 0", "== 0", "!= 0", ">= 1", "< 1"];
@@ -20,7 +20,7 @@ const TESTS_FOR_ANY = ["=== Infinity", "!== Infinity"];
 /** An expression that reads a field. */
 interface Read {
   readonly name: string | null;
-  readonly node: Node;
+  readonly node: SyntaxNode;
 }
 
 export const faultAmounts: Rule = (module) => {
@@ -54,7 +54,7 @@ export const faultAmounts: Rule = (module) => {
 };
 
 /** Whether the code around `node`, which is the amount of `fault`, treats all positive numbers alike. */
-function isHarmless(module: ParsedModule, node: Node, fault: string): boolean {
+function isHarmless(module: ParsedModule, node: SyntaxNode, fault: string): boolean {
   const parent = module.parentOf(node)!;
   switch (parent.type) {
     case "BinaryExpression":
@@ -87,13 +87,13 @@ function isHarmless(module: ParsedModule, node: Node, fault: string): boolean {
 }
 
 /** Matches `s.left(budget)`. That call is refused for an unlimited budget, so no verdict depends on the code around it. */
-function readsWhatIsLeft(module: ParsedModule, node: Node, fault: string): boolean {
+function readsWhatIsLeft(module: ParsedModule, node: SyntaxNode, fault: string): boolean {
   if (node.type !== "CallExpression" || calleeName(node) !== "left") return false;
   return node.arguments.some((budget) => budgetNameOf(module, budget) === fault);
 }
 
 /** Returns "loss" for a variable that holds `m.faultBudget("loss", ...)`. */
-function budgetNameOf(module: ParsedModule, variable: Node): string | null {
+function budgetNameOf(module: ParsedModule, variable: SyntaxNode): string | null {
   const value = module.declaredValueOf(variable);
   if (value?.type !== "CallExpression") return null;
   return declaresBudget(value) ? nameIn(value) : null;
@@ -104,11 +104,11 @@ function nameIn({ arguments: [first] }: NodeOf<"CallExpression">): string | null
 }
 
 /** Matches the parameter and the method. esbuild may append a number to a name. */
-function declaresBudget(node: Node): boolean {
+function declaresBudget(node: SyntaxNode): boolean {
   return /^faultBudget\d*$/.test(calleeName(node) ?? "");
 }
 
-function calleeName(node: Node): string | null {
+function calleeName(node: SyntaxNode): string | null {
   if (node.type !== "CallExpression") return null;
   return node.callee.type === "MemberExpression" ? propertyName(node.callee) : keyName(node.callee, false);
 }

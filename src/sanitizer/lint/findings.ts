@@ -1,14 +1,14 @@
 /** Collects the syntax nodes that the lint rules find, and converts them to data that is embedded in the bundle. */
-import { type CallRange, FACTS, type Point, type SourceFacts } from "../../spec/source-facts.ts";
-import type { Node, NodeOf } from "./syntax.ts";
+import { type BundlePosition, type CallRange, FACTS, type SourceFacts } from "../../spec/source-facts.ts";
+import type { NodeOf, SyntaxNode } from "./syntax.ts";
 
-export class Findings {
+export class LintFindings {
   readonly optionalNames = new Set<string>();
   readonly optionalParameters = new Set<string>();
   readonly callsWithUndefined = new Set<NodeOf<"CallExpression">>();
-  readonly words = new Map<string, Node>();
-  readonly slips: { kind: string; name: string; message: string; node: Node }[] = [];
-  readonly watched: { node: Node; name: string; kind: SourceFacts["watched"][number][1] }[] = [];
+  readonly words = new Map<string, SyntaxNode>();
+  readonly slips: { kind: string; name: string; message: string; node: SyntaxNode }[] = [];
+  readonly watched: { node: SyntaxNode; name: string; kind: SourceFacts["watched"][number][1] }[] = [];
   /** Paths of the spec's files that import by a computed name. */
   readonly computedImports = new Set<string>();
   /** Paths of the files that use their own place, such as `__dirname`. Files of packages are included. */
@@ -17,7 +17,7 @@ export class Findings {
   isSelfContained = true;
 
   /** Converts the findings to plain data. `pointOf` maps an original offset to a place in the edited text. */
-  asFacts(pointOf: (offset: number) => Point, files: SourceFacts["files"]): SourceFacts {
+  asFacts(pointOf: (offset: number) => BundlePosition, files: SourceFacts["files"]): SourceFacts {
     // A stack trace locates a call at the callee's last name or at the opening parenthesis.
     const rangeOf = ({ callee, optional }: NodeOf<"CallExpression">): CallRange => {
       const name = callee.type === "MemberExpression" && !callee.computed ? callee.property : callee;

@@ -1,12 +1,12 @@
 /** Helpers for the rules that insert calls of sanitizer/runtime into a bundle. */
 import { type ParsedModule, propertyName } from "./parsed-module.ts";
-import { lastOptionalLink, type Node, type NodeOf } from "./syntax.ts";
+import { lastOptionalLink, type NodeOf, type SyntaxNode } from "./syntax.ts";
 
 /** The name under which a bundle imports sanitizer/runtime/index.ts. */
 export const RUNTIME = "__dscheck";
 
 /** The member expressions whose `.` has become `?.`. Several rules may wrap one object. */
-const madeOptional = new WeakSet<Node>();
+const madeOptional = new WeakSet<SyntaxNode>();
 
 /**
  * Rewrites `object.member` as `hook(object).member`. The hook must return a nullish object unchanged.
@@ -38,7 +38,7 @@ export function wrapObjectOf(
   edits.append(`var ${base};`);
 }
 
-export function isWritten(module: ParsedModule, node: Node): boolean {
+export function isWritten(module: ParsedModule, node: SyntaxNode): boolean {
   const parent = module.parentOf(node)!;
   if (parent.type === "Property") return module.parentOf(parent)!.type === "ObjectPattern";
   if (parent.type === "UnaryExpression") return parent.operator === "delete";

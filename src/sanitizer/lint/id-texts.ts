@@ -5,11 +5,11 @@
 import { RUNTIME, wrapObjectOf } from "./hooks.ts";
 import { type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
-import { type Node, type NodeOf, PRIMITIVE } from "./syntax.ts";
+import { type NodeOf, PRIMITIVE, type SyntaxNode } from "./syntax.ts";
 
 /** A value that `+` joins to a string literal. */
 interface Joined {
-  readonly operand: Node;
+  readonly operand: SyntaxNode;
   readonly text: string;
 }
 
@@ -51,7 +51,7 @@ export const idTexts: Rule = (module) => {
   };
 };
 
-function wrapSort(module: ParsedModule, call: Node): void {
+function wrapSort(module: ParsedModule, call: SyntaxNode): void {
   const parent = module.parentOf(call)!;
   if (parent.type === "MemberExpression" && parent.object === call) wrapObjectOf(module, parent, "sorted");
   else module.edits.wrap(call, `${RUNTIME}.sorted(`, ")");
@@ -67,13 +67,13 @@ function joinedBy({ operator, left, right }: NodeOf<"BinaryExpression">): Joined
 }
 
 /** Matches `x.name`, `x.toString()` and `String(x)`. */
-function isName(module: ParsedModule, node: Node): boolean {
+function isName(module: ParsedModule, node: SyntaxNode): boolean {
   if (node.type !== "CallExpression") return propertyName(node) === "name";
   return propertyName(node.callee) === "toString" || module.globalNameOf(node.callee) === "String";
 }
 
 /** Whether a text is only for people: it is printed, thrown, or the message of an assertion. */
-function isMessage(module: ParsedModule, text: Node): boolean {
+function isMessage(module: ParsedModule, text: SyntaxNode): boolean {
   const parent = module.parentOf(text)!;
   if (parent.type === "BinaryExpression" && parent.operator === "+") return isMessage(module, parent);
   return "callee" in parent && /^(console\.\w+|assert\d*|\w*Error)$/.test(module.textOf(parent.callee));

@@ -6,7 +6,7 @@
 import { isWritten, RUNTIME, tokenAfter, wrapObjectOf } from "./hooks.ts";
 import { type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
-import { type Node, type NodeOf, PRIMITIVE, partsOf } from "./syntax.ts";
+import { type NodeOf, PRIMITIVE, partsOf, type SyntaxNode } from "./syntax.ts";
 
 const OPERATORS: Readonly<Record<string, string>> = {
   "===": `${RUNTIME}.strict(`,
@@ -33,7 +33,7 @@ const TABLES: readonly (string | null)[] = ["Set", "Map", "WeakSet", "WeakMap"];
 
 export const identity: Rule = (module) => {
   const { edits } = module;
-  const global = (node: Node): void => {
+  const global = (node: SyntaxNode): void => {
     const name = module.globalNameOf(node);
     if (name === null || isWritten(module, node)) return;
     const parent = module.parentOf(node)!;
@@ -114,14 +114,14 @@ function isShortcut(
 
 /** Whether a comparison is in a package, or is an `if (a === b)` on two parameters of the enclosing function. */
 function isGeneric(module: ParsedModule, node: NodeOf<"BinaryExpression">): boolean {
-  const isParameter = (one: Node): boolean =>
+  const isParameter = (one: SyntaxNode): boolean =>
     module.variableOf(one)?.defs[0]?.type === "Parameter" && !module.isCaptured(one);
   const isTest = module.parentOf(node)!.type === "IfStatement";
   return !module.isOwn(node) || (isTest && isParameter(node.left) && isParameter(node.right));
 }
 
 /** Matches `if (a === b) return true; return rest;` where `rest` has no effects. Returns `rest`, or null. */
-function returnedAfterFastPath(module: ParsedModule, statement: Node): Node | null {
+function returnedAfterFastPath(module: ParsedModule, statement: SyntaxNode): SyntaxNode | null {
   const block = module.parentOf(statement);
   if (statement.type !== "IfStatement" || statement.alternate || block?.type !== "BlockStatement")
     return null;
@@ -137,8 +137,8 @@ function returnedAfterFastPath(module: ParsedModule, statement: Node): Node | nu
 
 const READING = /^(Identifier|Literal|(Member|Binary|Logical|Chain)Expression)$/;
 
-function hasNoEffects(module: ParsedModule, node: Node): boolean {
-  const isEquality = (callee: Node): boolean =>
+function hasNoEffects(module: ParsedModule, node: SyntaxNode): boolean {
+  const isEquality = (callee: SyntaxNode): boolean =>
     propertyName(callee) === "equals" || ["is", "same"].includes(module.importOf(callee)?.name ?? "");
   const isReading =
     READING.test(node.type) ||
@@ -148,6 +148,6 @@ function hasNoEffects(module: ParsedModule, node: Node): boolean {
 }
 
 /** Whether the syntax shows that a value is not an object. */
-function isPrimitive(module: ParsedModule, node: Node): boolean {
+function isPrimitive(module: ParsedModule, node: SyntaxNode): boolean {
   return PRIMITIVE.test(node.type) || module.globalNameOf(node) === "undefined";
 }

@@ -5,7 +5,7 @@
  * evaluations (audit/audit.ts). This folder may not know which search runs.
  */
 
-import type { Point, SourceFacts } from "../../spec/source-facts.ts";
+import type { BundlePosition, SourceFacts } from "../../spec/source-facts.ts";
 import { selfContained } from "../reuse/self-contained.ts";
 import { absent } from "./absent.ts";
 import { callbacks } from "./callbacks.ts";
@@ -98,7 +98,7 @@ export function lint(
   edits.insertBefore({ start: program.body[0]?.start ?? text.length, end: text.length + 1 }, REGISTER_FACTS);
   if (runtimeUrl !== undefined) edits.append(`import * as ${RUNTIME} from ${JSON.stringify(runtimeUrl)};`);
   const { text: edited, shifts } = edits.apply();
-  const pointOf = (offset: number): Point => {
+  const pointOf = (offset: number): BundlePosition => {
     const { line, column } = afterEdits(shifts, edits.positionOf(offset));
     return [line, column];
   };

@@ -6,7 +6,7 @@ import { cached } from "../../base/maps.ts";
 import { isWritten, RUNTIME, tokenAfter, wrapObjectOf } from "./hooks.ts";
 import { keyName, type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
-import { hasPart, innerOf, isFunction, type Node, type NodeOf } from "./syntax.ts";
+import { hasPart, innerOf, isFunction, type NodeOf, type SyntaxNode } from "./syntax.ts";
 
 type Member = NodeOf<"MemberExpression">;
 
@@ -81,15 +81,15 @@ function needOf(module: ParsedModule, node: Member, name: string, keys: Readonly
 }
 
 /** Returns the member expressions that the bundle calls, by their name. */
-function calledMembers(module: ParsedModule): Map<string | null, Node[]> {
-  const called = new Map<string | null, Node[]>();
+function calledMembers(module: ParsedModule): Map<string | null, SyntaxNode[]> {
+  const called = new Map<string | null, SyntaxNode[]>();
   for (const node of module.nodes)
     if (node.type === "CallExpression") cached(called, propertyName(node.callee), () => []).push(node.callee);
   return called;
 }
 
 /** Whether two expressions have the same text, and are in the same function. */
-function isSameMember(module: ParsedModule, one: Node, other: Node): boolean {
+function isSameMember(module: ParsedModule, one: SyntaxNode, other: SyntaxNode): boolean {
   if (one.end - one.start !== other.end - other.start || module.textOf(one) !== module.textOf(other))
     return false;
   return module.ancestorsOf(one).find(isFunction) === module.ancestorsOf(other).find(isFunction);
@@ -105,7 +105,7 @@ function keysOfLiterals(module: ParsedModule): Set<string> {
 }
 
 /** Whether an object holds the options of a declaration, and so is no data. */
-function isOptions(module: ParsedModule, object: Node): boolean {
+function isOptions(module: ParsedModule, object: SyntaxNode): boolean {
   const call = module.parentOf(object)!;
   if (call.type !== "CallExpression" || call.arguments.at(-1) !== object) return false;
   if (module.importOf(call.callee) !== null)
@@ -133,14 +133,14 @@ function isIndex(node: Member): boolean {
   return /^\d*$/.test(propertyName(node) ?? "");
 }
 
-function isInCalleeOfNew(module: ParsedModule, node: Node): boolean {
+function isInCalleeOfNew(module: ParsedModule, node: SyntaxNode): boolean {
   const parent = module.parentOf(node)!;
   if (parent.type === "NewExpression") return parent.callee === node;
   return parent.type === "MemberExpression" && parent.object === node && isInCalleeOfNew(module, parent);
 }
 
 /** Whether a pattern declares its variables, and so may get a further one. */
-function isDeclaring(module: ParsedModule, pattern: Node): boolean {
+function isDeclaring(module: ParsedModule, pattern: SyntaxNode): boolean {
   const outer = module
     .ancestorsOf(pattern)
     .find(({ type }) => !/Pattern$|^Property$|^RestElement$/.test(type))!;
@@ -167,7 +167,7 @@ function hasFallback(module: ParsedModule, node: Member): boolean {
 }
 
 /** Returns the expressions that have the value of `node`: itself, or the reads of the variable that it initializes. */
-function usesOf(module: ParsedModule, node: Node): Node[] {
+function usesOf(module: ParsedModule, node: SyntaxNode): SyntaxNode[] {
   const parent = module.parentOf(node)!;
   if (parent.type === "ChainExpression") return usesOf(module, parent);
   return parent.type === "VariableDeclarator" && parent.id.type === "Identifier"
@@ -176,17 +176,17 @@ function usesOf(module: ParsedModule, node: Node): Node[] {
 }
 
 /** Matches `typeof x`, `Number.isInteger(x)`, and a comparison of `x` with `undefined` or `null`. */
-function testsExistence(module: ParsedModule, use: Node): boolean {
+function testsExistence(module: ParsedModule, use: SyntaxNode): boolean {
   const parent = module.parentOf(use)!;
   if (parent.type === "UnaryExpression") return parent.operator === "typeof";
   if (parent.type === "CallExpression") return /^(Number|Array)\.is/.test(module.textOf(parent.callee));
   // esbuild prints `undefined` as `void 0`.
-  const isNullish = (side: Node): boolean => ["void 0", "null"].includes(module.textOf(side));
+  const isNullish = (side: SyntaxNode): boolean => ["void 0", "null"].includes(module.textOf(side));
   return parent.type === "BinaryExpression" && [parent.left, parent.right].some(isNullish);
 }
 
 /** Also matches `x ?? y` and `x?.y`. */
-function expectsAbsence(module: ParsedModule, use: Node): boolean {
+function expectsAbsence(module: ParsedModule, use: SyntaxNode): boolean {
   const parent = module.parentOf(use)!;
   if (parent.type === "LogicalExpression" && parent.operator === "??")
     return parent.left === use || expectsAbsence(module, parent);
@@ -194,7 +194,7 @@ function expectsAbsence(module: ParsedModule, use: Node): boolean {
 }
 
 /** Whether the code only tests a value: its truth, or whether it equals a literal. */
-function isCondition(module: ParsedModule, use: Node): boolean {
+function isCondition(module: ParsedModule, use: SyntaxNode): boolean {
   const parent = module.parentOf(use)!;
   if (parent.type === "UnaryExpression") return parent.operator === "!";
   if (parent.type === "BinaryExpression")

@@ -5,16 +5,16 @@
 import { ASSERT_CALL, CRASH_OUTCOME } from "../../spec/source-facts.ts";
 import { keyName, type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
-import { isFunction, type Node, rootOf } from "./syntax.ts";
+import { isFunction, rootOf, type SyntaxNode } from "./syntax.ts";
 
 export const names: Rule = (module) => {
   const { optionalNames, words, computedImports, callsWithUndefined } = module.found;
-  const noteWord = (word: string | null, node: Node): void => {
+  const noteWord = (word: string | null, node: SyntaxNode): void => {
     if (word === null) return;
     const known = words.get(word);
     if (known === undefined || (!module.isOwn(known) && module.isOwn(node))) words.set(word, node);
   };
-  const noteOptional = (name: string | null, node: Node): void => {
+  const noteOptional = (name: string | null, node: SyntaxNode): void => {
     if (name !== null && module.isOwn(node)) optionalNames.add(name);
   };
   return {
@@ -64,14 +64,14 @@ export const names: Rule = (module) => {
 };
 
 /** Matches the `assert` of dscheck, and the assertions of Node.js. */
-function isAssert(module: ParsedModule, callee: Node, name: string | null): boolean {
+function isAssert(module: ParsedModule, callee: SyntaxNode, name: string | null): boolean {
   const imported = module.importOf(rootOf(callee));
   if (imported !== null && /^(node:)?assert(\/strict)?$/.test(imported.from)) return true;
   return /^assert\d*$/.test(imported?.name ?? name ?? "");
 }
 
 /** False at the top level and directly in `model()`, because that code runs before the search. */
-function mayRunInSearch(module: ParsedModule, node: Node): boolean {
+function mayRunInSearch(module: ParsedModule, node: SyntaxNode): boolean {
   const enclosing = module.ancestorsOf(node).find(isFunction);
   if (enclosing === undefined) return false;
   const owner = module.parentOf(enclosing)!;

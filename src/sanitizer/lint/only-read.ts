@@ -5,7 +5,7 @@
 import { onlyRead } from "../../spec/source-facts.ts";
 import { keyName, type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
-import { isFunction, type Node } from "./syntax.ts";
+import { isFunction, type SyntaxNode } from "./syntax.ts";
 
 const DECLARING: readonly unknown[] = ["cell", "perNode", "perPair", "history"];
 
@@ -25,7 +25,7 @@ export const onlyReadVariables: Rule = (module) => {
 };
 
 /** Whether an expression whose value is a handle leads only to reads. */
-function isOnlyRead(module: ParsedModule, handle: Node): boolean {
+function isOnlyRead(module: ParsedModule, handle: SyntaxNode): boolean {
   const parent = module.parentOf(handle)!;
   if (parent.type === "VariableDeclarator")
     return module.readsOf(parent.id)?.every((use) => isOnlyRead(module, use)) ?? false;
@@ -34,7 +34,7 @@ function isOnlyRead(module: ParsedModule, handle: Node): boolean {
   return key !== null && isFieldOnlyRead(module, module.parentOf(parent)!, key);
 }
 
-function isFieldOnlyRead(module: ParsedModule, object: Node, key: string): boolean {
+function isFieldOnlyRead(module: ParsedModule, object: SyntaxNode, key: string): boolean {
   const parent = module.parentOf(object)!;
   if (parent.type === "VariableDeclarator")
     return module.readsOf(parent.id)?.every((use) => isFieldOnlyRead(module, use, key)) ?? false;
@@ -47,24 +47,24 @@ function isFieldOnlyRead(module: ParsedModule, object: Node, key: string): boole
   return isResultOfModel(module, object) && !module.nodes.some((node) => takesField(module, node, key));
 }
 
-function isResultOfModel(module: ParsedModule, object: Node): boolean {
+function isResultOfModel(module: ParsedModule, object: SyntaxNode): boolean {
   if (module.parentOf(object)!.type !== "ReturnStatement") return false;
   const owner = module.parentOf(module.ancestorsOf(object).find(isFunction)!)!;
   return owner.type === "Property" && keyName(owner.key, owner.computed) === "model";
 }
 
-function takesField(module: ParsedModule, node: Node, key: string): boolean {
+function takesField(module: ParsedModule, node: SyntaxNode, key: string): boolean {
   if (node.type === "MemberExpression") return propertyName(node) === key && !isArgumentOfGet(module, node);
   if (node.type !== "Property" || module.parentOf(node)!.type !== "ObjectPattern") return false;
   return keyName(node.key, node.computed) === key;
 }
 
-function isArgument(module: ParsedModule, use: Node): boolean {
+function isArgument(module: ParsedModule, use: SyntaxNode): boolean {
   const call = module.parentOf(use)!;
   return call.type === "CallExpression" && call.callee !== use;
 }
 
-function isArgumentOfGet(module: ParsedModule, use: Node): boolean {
+function isArgumentOfGet(module: ParsedModule, use: SyntaxNode): boolean {
   const call = module.parentOf(use)!;
   return call.type === "CallExpression" && call.arguments[0] === use && propertyName(call.callee) === "get";
 }

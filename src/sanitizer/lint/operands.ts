@@ -2,7 +2,7 @@
 import { RUNTIME } from "./hooks.ts";
 import { propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
-import type { Node } from "./syntax.ts";
+import type { SyntaxNode } from "./syntax.ts";
 
 const OPERATOR = /^([<>]=?|[-+*/%&]|\*\*|<<|>>)$/;
 const ASSIGNMENT = /^([-+*/%]|\*\*)=$/;
@@ -12,7 +12,7 @@ const OF_MATH = /^(min|max|abs|floor|ceil|round)$/;
 const QUOTED_MAX = 60;
 
 export const operands: Rule = (module) => {
-  const check = (node: Node): void => {
+  const check = (node: SyntaxNode): void => {
     if (node.type === "Literal" || node.type === "SpreadElement") return;
     const text = module.textOf(node);
     const name = text.length > QUOTED_MAX || text.includes("\n") ? "an operand" : text;
@@ -46,7 +46,7 @@ export const operands: Rule = (module) => {
 };
 
 /** Whether the syntax shows that a value is a string. A text may well show `undefined`. */
-function isText(node: Node): boolean {
+function isText(node: SyntaxNode): boolean {
   if (node.type === "BinaryExpression")
     return node.operator === "+" && (isText(node.left) || isText(node.right));
   return node.type === "TemplateLiteral" || (node.type === "Literal" && typeof node.value === "string");

@@ -1,8 +1,8 @@
 /** The syntax tree of a bundle, shared by all rules, with the scopes, parents and source files of its nodes. */
 import { type AnalyzeOptions, analyze, type Reference, type Variable } from "eslint-scope";
-import { Edits, type Span } from "./edits.ts";
-import { Findings } from "./findings.ts";
-import { type Comment, type Node, type NodeOf, parseJavaScript, partsOf } from "./syntax.ts";
+import { Edits, type TextSpan } from "./edits.ts";
+import { LintFindings } from "./findings.ts";
+import { type Comment, type NodeOf, parseJavaScript, partsOf, type SyntaxNode } from "./syntax.ts";
 
 export type { Variable };
 
@@ -18,7 +18,7 @@ export interface SourceFile {
 }
 
 /** A finding that stops a spec from loading. */
-export interface Mistake {
+export interface LintMistake {
   readonly message: string;
   /** The offset in the original text. */
   readonly at: number;
@@ -40,17 +40,17 @@ export class ParsedModule {
   readonly text: string;
   readonly program: NodeOf<"Program">;
   /** All nodes, in pre-order. */
-  readonly nodes: Node[] = [];
+  readonly nodes: SyntaxNode[] = [];
   readonly comments: Comment[] = [];
   readonly edits: Edits;
-  readonly mistakes: Mistake[] = [];
-  readonly found = new Findings();
+  readonly mistakes: LintMistake[] = [];
+  readonly found = new LintFindings();
   /** Where the code of each source file begins. */
   readonly files: readonly { readonly start: number; readonly file: SourceFile }[];
-  readonly #parents = new Map<Node, Node | null>();
+  readonly #parents = new Map<SyntaxNode, SyntaxNode | null>();
   readonly #references = new Map<object, Reference>();
   readonly #declared = new Map<object, Variable>();
-  readonly #expanded = new Set<Node>();
+  readonly #expanded = new Set<SyntaxNode>();
 
   /** Throws acorn's SyntaxError for code that Node.js would refuse too. */
   constructor(text: string, files: readonly SourceFile[]) {
@@ -71,7 +71,7 @@ export class ParsedModule {
       .map(({ value, start }) => ({ start, file: named.get(value)! }));
   }
 
-  #add(node: Node, parent: Node | null): void {
+  #add(node: SyntaxNode, parent: SyntaxNode | null): void {
     // In `import { a }`, the imported name and the local name are the same node.
     if (this.#parents.has(node)) return;
     this.#parents.set(node, parent);
@@ -80,50 +80,52 @@ export class ParsedModule {
   }
 
   /** Returns null for the program. */
-  parentOf(node: Node): Node | null {
+  parentOf(node: SyntaxNode): SyntaxNode | null {
     return this.#parents.get(node) ?? null;
   }
 
   /** Returns the nodes around a node, from its parent to the program. */
-  ancestorsOf(node: Node): Node[] {
+  ancestorsOf(node: SyntaxNode): SyntaxNode[] {
     const parent = this.parentOf(node);
     return parent === null ? [] : [parent, ...this.ancestorsOf(parent)];
   }
 
-  textOf({ start, end }: Span): string {
+  textOf({ start, end }: TextSpan): string {
     return this.text.slice(start, end);
   }
 
   /** Returns the file that a node comes from; null for the helpers that esbuild puts first. */
-  fileOf({ start }: Span): SourceFile | null {
+  fileOf({ start }: TextSpan): SourceFile | null {
     return this.files.findLast((file) => file.start <= start)?.file ?? null;
   }
 
   /** Whether a node is in the spec's own code, and not in a package or in a helper of esbuild. */
-  isOwn(node: Span): boolean {
+  isOwn(node: TextSpan): boolean {
     return this.fileOf(node)?.isOwn ?? false;
   }
 
   /** Returns the variable that an identifier uses or declares; null for globals and for other nodes. */
-  variableOf(node: Node): Variable | null {
+  variableOf(node: SyntaxNode): Variable | null {
     return this.#references.get(node)?.resolved ?? this.#declared.get(node) ?? null;
   }
 
   /** Returns the identifiers that read the variable which `target` declares; null for a pattern. */
-  readsOf(target: Node): Node[] | null {
+  readsOf(target: SyntaxNode): SyntaxNode[] | null {
     const references = this.variableOf(target)?.references;
-    return references?.filter((one) => one.isRead()).map(({ identifier }) => identifier as Node) ?? null;
+    return (
+      references?.filter((one) => one.isRead()).map(({ identifier }) => identifier as SyntaxNode) ?? null
+    );
   }
 
   /** Returns the initializer of the variable, or the function, that an identifier names; null if there is none. */
-  declaredValueOf(node: Node): Node | null {
+  declaredValueOf(node: SyntaxNode): SyntaxNode | null {
     const declared = this.variableOf(node)?.defs[0];
-    if (declared?.type === "Variable") return (declared.node.init as Node | null) ?? null;
-    return declared?.type === "FunctionName" ? (declared.node as Node) : null;
+    if (declared?.type === "Variable") return (declared.node.init as SyntaxNode | null) ?? null;
+    return declared?.type === "FunctionName" ? (declared.node as SyntaxNode) : null;
   }
 
   /** Whether an identifier uses a variable that is declared outside of the innermost function. */
-  isCaptured(node: Node): boolean {
+  isCaptured(node: SyntaxNode): boolean {
     const reference = this.#references.get(node);
     return (
       reference !== undefined && reference.from.variableScope !== reference.resolved?.scope.variableScope
@@ -131,7 +133,7 @@ export class ParsedModule {
   }
 
   /** Returns "Set" for the global `Set` and for `globalThis.Set`, and so on; null for everything else. */
-  globalNameOf(node: Node): string | null {
+  globalNameOf(node: SyntaxNode): string | null {
     if (node.type === "Identifier") return this.#references.get(node)?.resolved === null ? node.name : null;
     if (node.type !== "MemberExpression") return null;
     const object = this.globalNameOf(node.object);
@@ -139,17 +141,17 @@ export class ParsedModule {
   }
 
   /** Returns the module and the name (possibly "default" or "*") that an identifier imports, or null. */
-  importOf(node: Node): { readonly from: string; readonly name: string } | null {
+  importOf(node: SyntaxNode): { readonly from: string; readonly name: string } | null {
     const definition = this.variableOf(node)?.defs[0];
     if (definition?.type !== "ImportBinding") return null;
-    const specifier = definition.node as Node;
+    const specifier = definition.node as SyntaxNode;
     const from = String(definition.parent.source.value);
     if (specifier.type === "ImportSpecifier") return { from, name: keyName(specifier.imported, false)! };
     return { from, name: specifier.type === "ImportDefaultSpecifier" ? "default" : "*" };
   }
 
   /** If `node` is the `a` of `{ a }`, writes `a: ` before it, so that any number of rules can then edit it. */
-  expandShorthand(node: Node): void {
+  expandShorthand(node: SyntaxNode): void {
     const parent = this.parentOf(node)!;
     if (parent.type !== "Property" || !parent.shorthand || this.#expanded.has(parent)) return;
     this.#expanded.add(parent);
@@ -157,18 +159,18 @@ export class ParsedModule {
   }
 
   /** Refuses the spec. Of several mistakes, the first in the text is reported. */
-  refuse({ start }: Span, message: string): void {
+  refuse({ start }: TextSpan, message: string): void {
     this.mistakes.push({ at: start, message });
   }
 }
 
 /** Returns "b" for `a.b` and `a["b"]`. Null if the name is computed or the node is not a member expression. */
-export function propertyName(node: Node): string | null {
+export function propertyName(node: SyntaxNode): string | null {
   return node.type === "MemberExpression" ? keyName(node.property, node.computed) : null;
 }
 
 /** Returns the name that the key of a property or member stands for; null if it is computed. */
-export function keyName(key: Node, isComputed: boolean): string | null {
+export function keyName(key: SyntaxNode, isComputed: boolean): string | null {
   if (key.type === "Literal") return String(key.value);
   if (key.type === "TemplateLiteral" && key.expressions.length === 0)
     return key.quasis[0].value.cooked ?? null;

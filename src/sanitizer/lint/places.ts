@@ -7,21 +7,21 @@
 import { RUNTIME } from "./hooks.ts";
 import { keyName, type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
-import type { Node } from "./syntax.ts";
+import type { SyntaxNode } from "./syntax.ts";
 
 const OF_META: ReadonlySet<string> = new Set(["url", "dirname", "filename", "resolve"]);
 
 export const places: Rule = (module) => {
   const { placed, computedImports } = module.found;
   /** Returns the code for the place of a node's file; null in the code that the bundler adds. */
-  const placeOf = (node: Node): string | null => {
+  const placeOf = (node: SyntaxNode): string | null => {
     const path = module.fileOf(node)?.path ?? null;
     if (path === null) return null;
     placed.add(path);
     // After `new`, a call needs parentheses.
     return `(${RUNTIME}.placeOf(${JSON.stringify(path)}))`;
   };
-  const replace = (node: Node, member: string): void => {
+  const replace = (node: SyntaxNode, member: string): void => {
     const place = placeOf(node);
     if (place === null) return;
     module.expandShorthand(node);
@@ -49,14 +49,14 @@ export const places: Rule = (module) => {
 };
 
 /** esbuild puts its helper `__require` in the place of each `require` that it cannot follow. */
-function isRequire(module: ParsedModule, node: Node): boolean {
+function isRequire(module: ParsedModule, node: SyntaxNode): boolean {
   if (node.type !== "Identifier" || !/^__require\d*$/.test(node.name)) return false;
   const helper = module.declaredValueOf(node);
   return helper !== null && module.fileOf(helper) === null;
 }
 
 /** A literal name that esbuild has left is a module of Node.js, or a missing optional one. Neither depends on the place. */
-function needsPlace(module: ParsedModule, require: Node): boolean {
+function needsPlace(module: ParsedModule, require: SyntaxNode): boolean {
   const parent = module.parentOf(require)!;
   if (parent.type === "UnaryExpression" || propertyName(parent) === "main") return false;
   if (parent.type !== "CallExpression" || parent.callee !== require) return true;

@@ -8,18 +8,18 @@
  * one of JavaScript's own errors.
  */
 
-import { type Call, ClockFlow, isClock } from "./clock-flow.ts";
+import { type CallSyntax, ClockFlow, isClock } from "./clock-flow.ts";
 import { RUNTIME } from "./hooks.ts";
 import type { Rule } from "./rule.ts";
-import { hasPart, type Node } from "./syntax.ts";
+import { hasPart, type SyntaxNode } from "./syntax.ts";
 
 const JUMPS = ["ReturnStatement", "BreakStatement", "ContinueStatement"];
 
 export const printedClocks: Rule = (module) => {
-  const tested = new Set<Node>();
-  const counted = new Set<Node>();
+  const tested = new Set<SyntaxNode>();
+  const counted = new Set<SyntaxNode>();
   let isAnyPrinted = false;
-  const visit = (call: Call): void => {
+  const visit = (call: CallSyntax): void => {
     if (!isClock(module, call)) return;
     const flow = new ClockFlow(module);
     if (!flow.isOnlyPrinted(call)) return;
@@ -28,7 +28,9 @@ export const printedClocks: Rule = (module) => {
     isAnyPrinted = true;
     for (const node of data) tested.add(node);
     for (const one of [...followed].flatMap(({ references }) => references.filter((use) => use.isRead())))
-      counted.add(one.isReadOnly() ? (one.identifier as Node) : module.parentOf(one.identifier as Node)!);
+      counted.add(
+        one.isReadOnly() ? (one.identifier as SyntaxNode) : module.parentOf(one.identifier as SyntaxNode)!,
+      );
   };
   const finish = (): void => {
     for (const node of new Set([...tested, ...counted])) {

@@ -2,10 +2,10 @@
 
 import { addTo } from "../../base/maps.ts";
 import type { ParsedModule } from "./parsed-module.ts";
-import type { Node, NodeOf } from "./syntax.ts";
+import type { NodeOf, SyntaxNode } from "./syntax.ts";
 
 /** A handler for each node type. A node is visited before its children; `finish` is called after the traversal. */
-export type Visitor = { readonly [Type in Node["type"]]?: (node: NodeOf<Type>) => void } & {
+export type Visitor = { readonly [Type in SyntaxNode["type"]]?: (node: NodeOf<Type>) => void } & {
   readonly finish?: () => void;
 };
 
@@ -13,10 +13,10 @@ export type Visitor = { readonly [Type in Node["type"]]?: (node: NodeOf<Type>) =
 export type Rule = (module: ParsedModule) => Visitor;
 
 export function applyRules(module: ParsedModule, rules: readonly Rule[]): void {
-  const byType = new Map<string, ((node: Node) => void)[]>();
+  const byType = new Map<string, ((node: SyntaxNode) => void)[]>();
   const visitors = rules.map((rule) => rule(module));
   for (const [type, visit] of visitors.flatMap((visitor) => Object.entries(visitor)))
-    addTo(byType, type, visit as (node: Node) => void);
+    addTo(byType, type, visit as (node: SyntaxNode) => void);
   for (const node of module.nodes) {
     const visits = byType.get(node.type);
     if (visits !== undefined) for (const visit of visits) visit(node);

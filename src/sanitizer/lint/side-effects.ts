@@ -11,7 +11,7 @@
 
 import { type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
-import { isFunction, type Node, type NodeOf, rootOf, targetsOf } from "./syntax.ts";
+import { isFunction, type NodeOf, rootOf, type SyntaxNode, targetsOf } from "./syntax.ts";
 
 /** Methods that mutate their object, unless it is an Immutable.js collection. */
 const CHANGES_ITEMS: ReadonlySet<string> = new Set([
@@ -38,19 +38,19 @@ export const sideEffects: Rule = (module) => ({
   },
 });
 
-function changesOutside(node: Node, module: ParsedModule, parent: Node | null): boolean {
+function changesOutside(node: SyntaxNode, module: ParsedModule, parent: SyntaxNode | null): boolean {
   switch (node.type) {
     case "AssignmentExpression":
-      return targetsOf(node.left as Node).some((target) => writesOutside(target, module));
+      return targetsOf(node.left as SyntaxNode).some((target) => writesOutside(target, module));
     case "UpdateExpression":
-      return writesOutside(node.argument as Node, module);
+      return writesOutside(node.argument as SyntaxNode, module);
     case "UnaryExpression":
-      return node.operator === "delete" && writesOutside(node.argument as Node, module);
+      return node.operator === "delete" && writesOutside(node.argument as SyntaxNode, module);
     case "ForOfStatement":
     case "ForInStatement":
       return (
         node.left.type !== "VariableDeclaration" &&
-        targetsOf(node.left as Node).some((one) => writesOutside(one, module))
+        targetsOf(node.left as SyntaxNode).some((one) => writesOutside(one, module))
       );
     // Exceptions can leak the order of calls too, because the caught value may identify the call that threw.
     case "ThrowStatement":
@@ -60,15 +60,19 @@ function changesOutside(node: Node, module: ParsedModule, parent: Node | null): 
     case "CallExpression":
       return (
         isChangingCall(node, module, parent) ||
-        (node.arguments as Node[]).some((argument) => isToBeFilled(argument, module))
+        (node.arguments as SyntaxNode[]).some((argument) => isToBeFilled(argument, module))
       );
     default:
       return false;
   }
 }
 
-function isChangingCall(node: NodeOf<"CallExpression">, module: ParsedModule, parent: Node | null): boolean {
-  const callee = node.callee as Node;
+function isChangingCall(
+  node: NodeOf<"CallExpression">,
+  module: ParsedModule,
+  parent: SyntaxNode | null,
+): boolean {
+  const callee = node.callee as SyntaxNode;
   if (callee.type === "Identifier") return callee.name === "hash";
   if (callee.type !== "MemberExpression") return false;
   const { object } = callee;
@@ -77,7 +81,7 @@ function isChangingCall(node: NodeOf<"CallExpression">, module: ParsedModule, pa
   // Syntax does not show which later calls mutate the collection that these two provide.
   if (name === "asMutable" || name === "withMutations") return true;
   if (object.type === "Identifier" && CHANGERS.has(object.name)) {
-    const [first] = node.arguments as Node[];
+    const [first] = node.arguments as SyntaxNode[];
     return CHANGING.test(name) && first !== undefined && isOutside(first, module);
   }
   const isInPlace =
@@ -94,9 +98,9 @@ function isChangingCall(node: NodeOf<"CallExpression">, module: ParsedModule, pa
 }
 
 /** Whether an argument is a native Map, or a native collection that was created empty. `f([])` does not count, because it is a common default. */
-function isToBeFilled(argument: Node, module: ParsedModule): boolean {
+function isToBeFilled(argument: SyntaxNode, module: ParsedModule): boolean {
   const declared = argument.type === "Identifier" ? module.variableOf(argument)?.defs[0] : undefined;
-  const made = declared?.type === "Variable" ? (declared.node.init as Node | null) : argument;
+  const made = declared?.type === "Variable" ? (declared.node.init as SyntaxNode | null) : argument;
   if (made?.type === "NewExpression") return made.arguments.length === 0 || isNativeMap(made, module);
   return made !== argument && made?.type === "ArrayExpression" && made.elements.length === 0;
 }
@@ -105,7 +109,7 @@ function isNativeMap({ callee }: NodeOf<"NewExpression">, module: ParsedModule):
   return callee.type === "Identifier" && callee.name === "Map" && module.variableOf(callee) === null;
 }
 
-function isMadeInPlace(object: Node, module: ParsedModule): boolean {
+function isMadeInPlace(object: SyntaxNode, module: ParsedModule): boolean {
   const root = originOf(object);
   if (root.type !== "Identifier") return false;
   const declared = module.variableOf(root)?.defs[0];
@@ -113,19 +117,19 @@ function isMadeInPlace(object: Node, module: ParsedModule): boolean {
   return declared?.type === "FunctionName" || declared?.type === "ClassName";
 }
 
-function writesOutside(target: Node, module: ParsedModule): boolean {
+function writesOutside(target: SyntaxNode, module: ParsedModule): boolean {
   return target.type === "Identifier" ? isOutside(target, module) : mayBeOutside(target, module);
 }
 
 /** Whether an object may have been created outside the innermost function. This includes the function's arguments. */
-function mayBeOutside(object: Node, module: ParsedModule): boolean {
+function mayBeOutside(object: SyntaxNode, module: ParsedModule): boolean {
   return (
     isOutside(object, module) || (originOf(object).type === "Identifier" && !isMadeInPlace(object, module))
   );
 }
 
 /** Whether a value was created outside the innermost function. */
-function isOutside(target: Node, module: ParsedModule): boolean {
+function isOutside(target: SyntaxNode, module: ParsedModule): boolean {
   const root = originOf(target);
   if (root.type === "Identifier") return module.isCaptured(root);
   // A literal is created in this function. The origin of any other value is unknown, so it counts as outside.
@@ -133,7 +137,7 @@ function isOutside(target: Node, module: ParsedModule): boolean {
 }
 
 /** Like `rootOf`, but also looks into optional chains. */
-function originOf(node: Node): Node {
+function originOf(node: SyntaxNode): SyntaxNode {
   const root = rootOf(node);
   return root.type === "ChainExpression" ? originOf(root.expression) : root;
 }

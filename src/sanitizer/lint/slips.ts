@@ -5,7 +5,7 @@
 import { isNear } from "../../spec/did-you-mean.ts";
 import { keyName, type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
-import type { Node, NodeOf } from "./syntax.ts";
+import type { NodeOf, SyntaxNode } from "./syntax.ts";
 
 /** The number of states that the test of each kind of property gets before its parameters. */
 const STATE_COUNTS: ReadonlyMap<string | null, number> = new Map([
@@ -34,11 +34,11 @@ export const slips: Rule = (module) => ({
   finish: () => noteMisspelt(module),
 });
 
-function isUsers(module: ParsedModule, node: Node): boolean {
+function isUsers(module: ParsedModule, node: SyntaxNode): boolean {
   return module.isOwn(node) && module.fileOf(node)?.isPackaged !== true;
 }
 
-function hasPremise(last: Node): boolean {
+function hasPremise(last: SyntaxNode): boolean {
   if (last.type !== "ObjectExpression") return false;
   return last.properties.some(
     (one) => one.type !== "Property" || keyName(one.key, one.computed) === "premise",
@@ -46,7 +46,7 @@ function hasPremise(last: Node): boolean {
 }
 
 function noteIgnored(module: ParsedModule, property: string, { params }: Test, stateCount: number): void {
-  const isRead = (name: Node): boolean =>
+  const isRead = (name: SyntaxNode): boolean =>
     module.variableOf(name)?.references.some((one) => one.isRead()) ?? true;
   const states = params.slice(0, stateCount);
   const pattern = params.at(stateCount);
@@ -71,7 +71,7 @@ function noteSameTests(module: ParsedModule, property: string, [cause, effect]: 
 
 /** Notes each word that the bundle only compares with, if it makes a word that differs by a typo. */
 function noteMisspelt(module: ParsedModule): void {
-  const compared = new Map<string, Node>();
+  const compared = new Map<string, SyntaxNode>();
   const made = new Set<string>();
   // A string may also come from a key, or from a part of a longer text.
   const known = new Set<string>();
@@ -101,12 +101,12 @@ function noteMisspelt(module: ParsedModule): void {
 }
 
 /** JavaScript makes the names of types, and dscheck those of the built-in actions. */
-function isMadeElsewhere(module: ParsedModule, value: Node): boolean {
+function isMadeElsewhere(module: ParsedModule, value: SyntaxNode): boolean {
   return /^typeof |action|process\.env|\.name$/i.test(module.textOf(value));
 }
 
 /** Returns the value that a literal is tested for equality with; null if it has another use. */
-function comparedWith(module: ParsedModule, literal: Node): Node | null {
+function comparedWith(module: ParsedModule, literal: SyntaxNode): SyntaxNode | null {
   const parent = module.parentOf(literal)!;
   if (parent.type === "SwitchCase")
     return (module.parentOf(parent) as NodeOf<"SwitchStatement">).discriminant;

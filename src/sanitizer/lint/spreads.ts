@@ -5,10 +5,10 @@
 import { RUNTIME } from "./hooks.ts";
 import { propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
-import type { Node } from "./syntax.ts";
+import type { SyntaxNode } from "./syntax.ts";
 
 export const spreads: Rule = (module) => {
-  const check = (node: Node): void => {
+  const check = (node: SyntaxNode): void => {
     if (!module.isOwn(node)) return;
     module.expandShorthand(node);
     module.edits.wrap(node, `(${RUNTIME}.copied(`, "))");
@@ -28,7 +28,7 @@ export const spreads: Rule = (module) => {
     RestElement(rest) {
       if (module.parentOf(rest)!.type !== "ObjectPattern") return;
       for (const reference of module.variableOf(rest.argument)?.references ?? []) {
-        const use = reference.identifier as Node;
+        const use = reference.identifier as SyntaxNode;
         if (reference.isReadOnly() && module.parentOf(use)!.type !== "ExportSpecifier") check(use);
       }
     },

@@ -1,8 +1,8 @@
 /** Parses JavaScript, and has helpers for the syntax tree. */
 import { type Comment, Parser } from "acorn";
-import type { Node, NodeOf } from "../../spec/syntax-tree.ts";
+import type { NodeOf, SyntaxNode } from "../../spec/syntax-tree.ts";
 
-export type { FunctionNode, Node, NodeOf } from "../../spec/syntax-tree.ts";
+export type { FunctionNode, NodeOf, SyntaxNode } from "../../spec/syntax-tree.ts";
 export { hasPart, isFunction, partsOf, returnsValue, targetsOf } from "../../spec/syntax-tree.ts";
 export type { Comment };
 
@@ -17,15 +17,15 @@ export function parseJavaScript(source: string, comments: Comment[] = []): NodeO
   });
 }
 
-export interface Token {
+export interface JavaScriptToken {
   /** `name`, `string`, a keyword, or the punctuation itself. */
   readonly label: string;
   readonly value: unknown;
 }
 
 /** Returns the tokens of TypeScript source. Skips comments, and characters that JavaScript lacks, such as `@`. */
-export function tokensOf(source: string): Token[] {
-  const tokens: Token[] = [];
+export function tokensOf(source: string): JavaScriptToken[] {
+  const tokens: JavaScriptToken[] = [];
   for (let rest = source; ;) {
     const scanner = Parser.tokenizer(rest, { sourceType: "module", ecmaVersion: "latest" });
     try {
@@ -46,18 +46,18 @@ export function tokensOf(source: string): Token[] {
 }
 
 /** Returns the object of a member expression or the callee of a call; null for other nodes. */
-export function innerOf(node: Node): Node | null {
+export function innerOf(node: SyntaxNode): SyntaxNode | null {
   return node.type === "MemberExpression" ? node.object : node.type === "CallExpression" ? node.callee : null;
 }
 
 /** Returns the value that an expression starts from: `s` for `s.get(log).size`. */
-export function rootOf(node: Node): Node {
+export function rootOf(node: SyntaxNode): SyntaxNode {
   const inner = innerOf(node);
   return inner === null ? node : rootOf(inner);
 }
 
 /** Returns the member expression or call with the last `?.` of a chain, or null if there is no `?.`. */
-export function lastOptionalLink(node: Node): Node | null {
+export function lastOptionalLink(node: SyntaxNode): SyntaxNode | null {
   const inner = innerOf(node);
   return inner && ("optional" in node && node.optional ? node : lastOptionalLink(inner));
 }

@@ -10,9 +10,9 @@ import {
   innerOf,
   isFunction,
   lastOptionalLink,
-  type Node,
   type NodeOf,
   rootOf,
+  type SyntaxNode,
   targetsOf,
 } from "./syntax.ts";
 
@@ -37,7 +37,7 @@ export const watchChanges: Rule = (module) => {
   const { edits } = module;
   const scopeNames = new Map<FunctionNode, string>();
   let heldCount = 0;
-  const created = (node: Node): void => {
+  const created = (node: SyntaxNode): void => {
     if (module.isOwn(node) && (node.type === "NewExpression" || KEEPERS.has(module.parentOf(node)!.type)))
       edits.wrap(node, "(__created(", "))");
   };
@@ -59,7 +59,7 @@ export const watchChanges: Rule = (module) => {
   };
 
   /** Instruments a write to `target`. The change is reported just before the expression `at` is evaluated. */
-  function watchWrite(target: Node, at: Node): void {
+  function watchWrite(target: SyntaxNode, at: SyntaxNode): void {
     if (target.type === "ChainExpression" && isPath(target.expression)) watchWrite(target.expression, at);
     else if (target.type === "MemberExpression") watchObject(target.object, at, false);
     else if (target.type === "Identifier" && module.isCaptured(target)) {
@@ -87,7 +87,7 @@ export const watchChanges: Rule = (module) => {
       watchObject(callee.object, at, true);
   }
 
-  function watchObject(object: Node, at: Node, isCall: boolean): void {
+  function watchObject(object: SyntaxNode, at: SyntaxNode, isCall: boolean): void {
     const root = rootOf(object);
     // The root variable owns the object only in a plain path such as `a.b`. In `a.f().b`, the object may be new.
     const report = root.type === "Super" ? null : reportOf(root, isPath(object));
@@ -111,7 +111,7 @@ export const watchChanges: Rule = (module) => {
   }
 
   /** Saves the value of an expression in a new variable when it is evaluated. Returns the variable's name. */
-  function hold(node: Node): string {
+  function hold(node: SyntaxNode): string {
     const name = `__held${heldCount++}`;
     edits.wrap(node, `(${name} = (`, "))");
     edits.append(`var ${name};`);
@@ -119,12 +119,12 @@ export const watchChanges: Rule = (module) => {
   }
 
   /** Returns the code for the `index, owner` arguments of `__changed`; null if changes to `root` are not watched. */
-  function reportOf(root: Node, isOwned: boolean): string | null {
+  function reportOf(root: SyntaxNode, isOwned: boolean): string | null {
     const variable = module.variableOf(root);
     const isCaptured = isOwned && module.isCaptured(root);
-    const scope = variable?.scope.variableScope.block as Node | undefined;
+    const scope = variable?.scope.variableScope.block as SyntaxNode | undefined;
     const isModule = scope === undefined || scope.type === "Program";
-    const declared = (variable?.identifiers[0] as Node | undefined) ?? root;
+    const declared = (variable?.identifiers[0] as SyntaxNode | undefined) ?? root;
     if (!module.isOwn(root)) {
       const owner = isCaptured && !isModule && module.fileOf(root) !== null ? scopeOf(variable!, root) : null;
       const name = scope?.type === "FunctionDeclaration" ? scope.id!.name : "A function";
@@ -142,15 +142,15 @@ export const watchChanges: Rule = (module) => {
     return `${indexOf(declared, name, variable !== null && isModule ? "module" : "closure")}, ${owner}`;
   }
 
-  function indexOf(node: Node, name: string, kind: "module" | "closure" | "package"): number {
+  function indexOf(node: SyntaxNode, name: string, kind: "module" | "closure" | "package"): number {
     const { watched } = module.found;
     const known = watched.findIndex((one) => one.node === node);
     return known === -1 ? watched.push({ node, name, kind }) - 1 : known;
   }
 
   /** Makes the function that declares `variable` create a marker object per call. Returns its name, or null. */
-  function scopeOf(variable: Variable, use: Node): string | null {
-    const owner = variable.scope.variableScope.block as Node;
+  function scopeOf(variable: Variable, use: SyntaxNode): string | null {
+    const owner = variable.scope.variableScope.block as SyntaxNode;
     // A parameter's default value cannot see the marker, because the marker is declared in the function body.
     if (!isFunction(owner) || use.start < owner.body.start) return null;
     const { body } = owner;
@@ -171,7 +171,7 @@ export const watchChanges: Rule = (module) => {
  * Returns the nearest expression around a call that can safely be wrapped in a comma expression. Wrapping part of an
  * optional chain would break its short circuit. Wrapping a whole chain would break a `delete` or a call on it.
  */
-function wrappable(module: ParsedModule, call: Node): Node {
+function wrappable(module: ParsedModule, call: SyntaxNode): SyntaxNode {
   let last = call;
   while (innerOf(module.parentOf(last)!) === last) last = module.parentOf(last)!;
   const chain = module.parentOf(last)!;
@@ -182,7 +182,7 @@ function wrappable(module: ParsedModule, call: Node): Node {
 }
 
 /** Whether an expression only reads a variable and its members, as `this.seen[i]` does. */
-function isPath(node: Node): boolean {
+function isPath(node: SyntaxNode): boolean {
   if (node.type !== "MemberExpression") return node.type === "Identifier" || node.type === "ThisExpression";
   return ["Identifier", "PrivateIdentifier", "Literal"].includes(node.property.type) && isPath(node.object);
 }

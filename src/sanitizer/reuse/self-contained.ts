@@ -6,7 +6,7 @@
 
 import { type ParsedModule, propertyName } from "../lint/parsed-module.ts";
 import type { Rule } from "../lint/rule.ts";
-import type { Node } from "../lint/syntax.ts";
+import type { SyntaxNode } from "../lint/syntax.ts";
 import { WATCHED_GLOBALS } from "./built-ins.ts";
 
 /** Each job gets a new console. */
@@ -40,7 +40,7 @@ export const selfContained: Rule = (module) => {
 };
 
 /** Returns "Set" for the identifier `Set`, and for the first identifier of `globalThis.Set`. */
-function globalAt(identifier: Node, module: ParsedModule): string | null {
+function globalAt(identifier: SyntaxNode, module: ParsedModule): string | null {
   const name = module.globalNameOf(identifier);
   return name === "globalThis" ? (module.globalNameOf(module.parentOf(identifier)!) ?? name) : name;
 }
@@ -49,7 +49,7 @@ function globalAt(identifier: Node, module: ParsedModule): string | null {
  * Recognizes `Symbol.iterator`, `Symbol.toPrimitive` and `Symbol("name")`. identity-hashes.ts sees when Immutable.js hashes
  * a symbol, unless the library gets it from an object's `valueOf`.
  */
-function isHarmlessSymbol(identifier: Node, module: ParsedModule): boolean {
+function isHarmlessSymbol(identifier: SyntaxNode, module: ParsedModule): boolean {
   const parent = module.parentOf(identifier)!;
   const isCalled = parent.type === "CallExpression" && parent.callee === identifier;
   const member = propertyName(parent);
@@ -57,7 +57,7 @@ function isHarmlessSymbol(identifier: Node, module: ParsedModule): boolean {
 }
 
 /** Recognizes `Object.create(Object.getPrototypeOf(x))`, which gives the spec no reference to the prototype. */
-function isOnlyInherited(member: Node, module: ParsedModule): boolean {
+function isOnlyInherited(member: SyntaxNode, module: ParsedModule): boolean {
   const [call, outer] = module.ancestorsOf(member);
   return (
     outer.type === "CallExpression" &&

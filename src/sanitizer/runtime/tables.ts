@@ -5,7 +5,12 @@
  */
 import { hash } from "immutable";
 import { holdsProxy } from "../../engine/evaluation/record-proxy.ts";
-import { type Attempt, currentAttempt, identical, isValue } from "../../engine/identity/comparisons.ts";
+import {
+  currentAttempt,
+  type IdentityAttempt,
+  identical,
+  isValue,
+} from "../../engine/identity/comparisons.ts";
 import { areOneSubset, Unordered } from "../../spec/values/unordered.ts";
 import { isPlainObject, isValueObject } from "../../spec/values/value.ts";
 import { refuseLookalikes } from "./literals.ts";
@@ -40,10 +45,10 @@ class Keys {
 class Index {
   readonly #creator = currentAttempt();
   readonly #constant = new Keys();
-  #attempt: Attempt | null = this.#creator;
+  #attempt: IdentityAttempt | null = this.#creator;
   #recent = new Keys();
 
-  #enter(): Attempt | null {
+  #enter(): IdentityAttempt | null {
     const attempt = currentAttempt();
     if (attempt !== this.#attempt) {
       this.#attempt = attempt;

@@ -3,7 +3,7 @@ import type { Engine } from "../../engine/engine.ts";
 import { memoizesCalls } from "../../engine/evaluation/recorded-calls.ts";
 import type { SpecErrors } from "../../engine/evaluation/spec-errors.ts";
 import { RESTART_PLACE } from "../../engine/ignore/ignore-watch.ts";
-import type { Learner } from "../../engine/ignore/learner.ts";
+import type { IgnoreLearner } from "../../engine/ignore/learner.ts";
 import { STOP, stopTraits } from "../../engine/stop.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
 import { auditArrangement } from "../../sanitizer/audit/arranged-starts.ts";
@@ -17,7 +17,7 @@ import { BFS } from "../bfs/control.ts";
 import { initialStates } from "../bfs/initial-states.ts";
 import type { SearchOptions } from "../options.ts";
 import { splitsOf } from "../plan/plan.ts";
-import type { Outcomes } from "../result-data.ts";
+import type { SearchData } from "../result-data.ts";
 import { AUDIT } from "./control.ts";
 
 /** A smaller attempt is verified only at its end, where the most is learned from it. */
@@ -27,7 +27,7 @@ interface FinalChecksSetup {
   /** Returns whether all states of all levels are in memory. The cross-check runs only if they are. */
   readonly hasWholeLevels: () => boolean;
   /** Set if the model has an `m.ignore` without a test. */
-  readonly learner: Learner | null;
+  readonly learner: IgnoreLearner | null;
   /** The first worker verifies the dropped messages at the end. */
   readonly isFirst: boolean;
 }
@@ -151,7 +151,7 @@ export class AuditHooks {
   }
 
   /** Returns whether the learned test dropped only harmless messages. If not, this attempt gives no verdict. */
-  #verifyDrops(learner: Learner): boolean {
+  #verifyDrops(learner: IgnoreLearner): boolean {
     const { control } = this.#engine.memory;
     const found = learner.verify(() => control[CONTROL.interrupt] !== STOP.none);
     if (found === null) return true;
@@ -162,7 +162,7 @@ export class AuditHooks {
     return false;
   }
 
-  get outcomes(): Pick<Outcomes, "audit" | "crossChecked"> {
+  get outcomes(): Pick<SearchData, "audit" | "crossChecked"> {
     const crossChecked = this.hasCrossCheck ? this.#engine.memory.control[AUDIT.crossChecked] : null;
     return { audit: this.#plan?.share ?? null, crossChecked };
   }

@@ -49,7 +49,7 @@ interface BreadthFirstOptions {
   readonly onSteps?: () => void;
 }
 
-export class BreadthFirst implements Pass {
+export class BreadthFirstPass implements Pass {
   readonly skipsKnown = true;
   readonly skipsStuttering: boolean;
   unevaluated: number[] | null = null;

@@ -1,7 +1,7 @@
 /** Looks up cached results of properties for successors. Look-ups are batched, so that CPU cache misses overlap. */
 
 import type { KeySet } from "../../engine/key-set.ts";
-import type { Memoized } from "../../engine/properties/check-groups.ts";
+import type { GroupCache } from "../../engine/properties/check-groups.ts";
 import type { StateSpace } from "../../engine/state-space.ts";
 import type { ProjectedParts } from "./projected-parts.ts";
 
@@ -25,7 +25,7 @@ export class KnownAnswers {
   }
 
   /** Fills `sources` with the word, shift, mask and column of each slot. Call it whenever one of these changes. */
-  describe({ slots, projections, sources }: Memoized): void {
+  describe({ slots, projections, sources }: GroupCache): void {
     const { wordOf, shiftOf, maskOf } = this.#space.table;
     sources.length = 0;
     for (const [n, at] of slots.entries())
@@ -46,7 +46,7 @@ export class KnownAnswers {
   }
 
   /** Adds the look-up for successor `k`, or for the step to it. */
-  add({ sources, isClosed, known }: Memoized, k: number, isOfStep: boolean): void {
+  add({ sources, isClosed, known }: GroupCache, k: number, isOfStep: boolean): void {
     const { parentValues, parentOf, words, values } = this.#space.batch;
     const { wordCount, valueCount } = this.#space.table;
     const keys = this.#keys;

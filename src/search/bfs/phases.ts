@@ -17,7 +17,7 @@ import { hasTrait, sampleOf } from "../methods/search-kind.ts";
 import type { SearchOptions } from "../options.ts";
 import { PHASE, type PhaseId, type Phases } from "../phase.ts";
 import { insertGrowing, SLOTS_FIRST } from "../table-growth.ts";
-import { BreadthFirst } from "./breadth-first.ts";
+import { BreadthFirstPass } from "./breadth-first.ts";
 import { BFS, WITH_CENSUS } from "./control.ts";
 import { initialStates, refuseAllOutside } from "./initial-states.ts";
 import { takeRange } from "./levels.ts";
@@ -27,7 +27,7 @@ import { finerPlans, STORED_MAX } from "./slow-collections.ts";
 export function bfsPhases(context: WorkerContext, { worker, onSteps, guided = null }: WorkerSetup): Phases {
   const { engine, control, options, disk } = context;
   const roles = workerCountOf(engine.memory) === 1 ? null : new Roles(engine, context.barrier, worker);
-  const breadthFirst = new BreadthFirst(engine, {
+  const breadthFirst = new BreadthFirstPass(engine, {
     deadlock: options.deadlock,
     worker,
     roles,

@@ -6,7 +6,7 @@
 import type { Engine } from "../../engine/engine.ts";
 import { avalanche, equalWords, hashWords } from "../../engine/parts/words.ts";
 import { UntestedSymmetryError } from "../../spec/errors.ts";
-import type { View } from "../../spec/model/front-end.ts";
+import type { TlaView } from "../../spec/model/front-end.ts";
 import { takeOrderRead } from "../../spec/values/order-reads.ts";
 import { HashIndex } from "../hash-index.ts";
 import { compareByContent } from "../trace/counterexample.ts";
@@ -28,7 +28,7 @@ function areEqual(a: Key, b: Key): boolean {
 
 export type ViewFilter = (first: number) => number;
 
-export function viewFilter(engine: Engine, view: View, isAudited: boolean): ViewFilter {
+export function viewFilter(engine: Engine, view: TlaView, isAudited: boolean): ViewFilter {
   const { model, memory, parts, space } = engine;
   const { blank, itemsIn } = viewKeys(engine, view);
   const index = new HashIndex();

@@ -5,7 +5,7 @@ import type { Engine } from "../../engine/engine.ts";
 import { PartCache } from "../../engine/parts/part-cache.ts";
 import { avalanche, hashOfText } from "../../engine/parts/words.ts";
 import { EvaluationError, messageOf } from "../../spec/errors.ts";
-import type { View } from "../../spec/model/front-end.ts";
+import type { TlaView } from "../../spec/model/front-end.ts";
 
 /** The size of each of the two generations of the cache of items, in characters. */
 const CACHED_MAX = 2 ** 24;
@@ -22,7 +22,7 @@ interface Known extends Item {
   readonly ids: readonly number[];
 }
 
-export function viewKeys({ parts, checks }: Pick<Engine, "parts" | "checks">, view: View) {
+export function viewKeys({ parts, checks }: Pick<Engine, "parts" | "checks">, view: TlaView) {
   const { hidden, shared, items } = view;
   /** By item, then by a hash of the ids in the slots that the item reads. */
   const known = new PartCache<Known>(CACHED_MAX);

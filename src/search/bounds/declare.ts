@@ -5,11 +5,11 @@ import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 
-export type ParameterValues = Readonly<Record<string, ParameterValue>>;
+export type ParameterAssignment = Readonly<Record<string, ParameterValue>>;
 
 /** A model, with the values of all its parameters. */
 export interface SizedModel {
-  readonly parameters: ParameterValues;
+  readonly parameters: ParameterAssignment;
   readonly model: Model;
 }
 
@@ -19,7 +19,7 @@ type DeclaringSpec = Pick<Spec, "resolve" | "instantiate">;
 /** Returns null if the spec refuses the values, which it may do with any error. */
 export function declaredWith(
   spec: DeclaringSpec,
-  values: ParameterValues,
+  values: ParameterAssignment,
   shortcutsOff?: readonly string[],
 ): SizedModel | null {
   try {
@@ -31,7 +31,7 @@ export function declaredWith(
 }
 
 /** Like `declaredWith`, but also returns null if the model cannot start. */
-export function startableWith(spec: DeclaringSpec, values: ParameterValues): SizedModel | null {
+export function startableWith(spec: DeclaringSpec, values: ParameterAssignment): SizedModel | null {
   const sized = declaredWith(spec, values);
   return sized !== null && canStart(sized) ? sized : null;
 }

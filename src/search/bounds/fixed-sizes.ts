@@ -2,7 +2,7 @@
 import { isAny } from "../../spec/faults/amounts.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { FixedSizes } from "../methods/simulation-result.ts";
-import type { ParameterValues } from "./declare.ts";
+import type { ParameterAssignment } from "./declare.ts";
 import { type GivenModel, integersOf, limitsOf, PROBED_CHANGES, probed, sizesOf } from "./sizes.ts";
 
 /** Returns the sizes that all walked models share. Any integer may be a size, also one that is 0. */
@@ -40,7 +40,7 @@ function awaitsFlag({ spec, given: { parameters } }: GivenModel, name: string): 
     ...parameters,
     [name]: Number(parameters[name]) + change,
   }));
-  const isAllowedByFlag = (values: ParameterValues): boolean => {
+  const isAllowedByFlag = (values: ParameterAssignment): boolean => {
     const broken = spec.brokenAssumptions(values);
     // The flag may break another assumption, because its module needs a second one.
     return flags.some((flag) => {

@@ -3,7 +3,7 @@ import type { Spec } from "../../spec/define-spec.ts";
 import { isStandardFault } from "../../spec/faults/index.ts";
 import { declaresPersistence } from "../../spec/faults/restart.ts";
 import { computesWith, hasWord } from "../../spec/source-facts.ts";
-import { declaredWith, type ParameterValues, type SizedModel, startableWith } from "./declare.ts";
+import { declaredWith, type ParameterAssignment, type SizedModel, startableWith } from "./declare.ts";
 import { countsRounds, grownBy, limitsOf, lowValues, mayBeQuorum } from "./sizes.ts";
 
 export interface Resizing {
@@ -194,13 +194,13 @@ function standInForAny(spec: Spec, given: SizedModel, name: string, role: Resizi
   return role !== "fault" || accepts(spec, given.parameters, name, standIn) ? standIn : Infinity;
 }
 
-function accepts(spec: Spec, values: ParameterValues, name: string, value: number): boolean {
+function accepts(spec: Spec, values: ParameterAssignment, name: string, value: number): boolean {
   return startableWith(spec, { ...values, [name]: value }) !== null;
 }
 
 function lowestAccepted(
   spec: Spec,
-  values: ParameterValues,
+  values: ParameterAssignment,
   name: string,
   [floor, highest]: readonly [number, number],
 ): number {

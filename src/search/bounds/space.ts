@@ -5,7 +5,7 @@
 import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { isByName, type PropertySelection, selectedAmong } from "../../spec/selection.ts";
-import { canStart, declaredWith, type ParameterValues, type SizedModel } from "./declare.ts";
+import { canStart, declaredWith, type ParameterAssignment, type SizedModel } from "./declare.ts";
 import { type GivenModel, grownBy, limitsOf, possibleSizes } from "./sizes.ts";
 
 /**
@@ -78,7 +78,7 @@ export class ModelSpace implements GivenModel {
   }
 
   /** Like `with`, for several parameters at once. */
-  withValues({ parameters }: SizedModel, values: ParameterValues): SizedModel | null {
+  withValues({ parameters }: SizedModel, values: ParameterAssignment): SizedModel | null {
     const sized = declaredWith(this.spec, { ...parameters, ...values });
     if (sized === null || !this.#isComparable(sized.model)) return null;
     return this.#policy.accepts?.(sized, this) !== false && canStart(sized) ? sized : null;

@@ -13,7 +13,7 @@ import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import { removeIfEmpty } from "../../base/files/store.ts";
 import { FORMATS } from "../../base/formats.ts";
-import type { Remark } from "../../spec/model/front-end.ts";
+import type { FrontEndRemark } from "../../spec/model/front-end.ts";
 import { numberInName } from "../disk/state-files.ts";
 import { type Checkpoint, CheckpointError, type StoredSearch } from "./checkpoint.ts";
 import { checkpointStore, LOCK, MANIFEST, newTemporaryName } from "./file-names.ts";
@@ -32,7 +32,7 @@ export interface PlanMarks {
   /** Set if splitting variables has failed, so that a resumed search must not try again. */
   readonly staysWhole?: true;
   /** Set if the spec is not symmetric, so that the states are stored without symmetry reduction. */
-  readonly symmetryOff?: Remark;
+  readonly symmetryOff?: FrontEndRemark;
   /** Why the search takes all steps in spite of `--skip-idle`. */
   readonly idleOff?: string;
   /** The limit on states that the plan has set. */

@@ -15,7 +15,7 @@ import { DISK } from "./control.ts";
 import { MergedStates } from "./merged-states.ts";
 import { decodeState, encodeState, PARTITIONS, partitionOf, stateBytesMax } from "./state-bytes.ts";
 import { LABEL_BYTES_MAX, type StateFile, StateFiles } from "./state-files.ts";
-import { StateReader } from "./state-reader.ts";
+import { SegmentReader } from "./state-reader.ts";
 import { StateWriter } from "./state-writer.ts";
 import type { Storage } from "./storage.ts";
 
@@ -245,13 +245,13 @@ export class DiskStates {
   }
 
   /** Maps a new reader to each file that has states in the partition. */
-  #readers(files: readonly StateFile[], partition: number): Map<StateReader, StateFile> {
+  #readers(files: readonly StateFile[], partition: number): Map<SegmentReader, StateFile> {
     const some = files.filter((file) => file.countIn(partition) > 0);
     return new Map(some.map((file) => [this.#reader(file, partition), file]));
   }
 
-  #reader(file: StateFile, partition: number): StateReader {
-    return new StateReader(this.#storage, file.segment(partition), this.#bytesMax);
+  #reader(file: StateFile, partition: number): SegmentReader {
+    return new SegmentReader(this.#storage, file.segment(partition), this.#bytesMax);
   }
 
   /** Whether the files selected for loading have any states left. */
@@ -358,7 +358,7 @@ function putLabel(bytes: Uint8Array, at: number, label: number, byteCount: numbe
 }
 
 /** Returns the label of the state that was read last; 0 if the file has no labels. */
-function labelOf({ bytes, length }: StateReader, byteCount: number): number {
+function labelOf({ bytes, length }: SegmentReader, byteCount: number): number {
   let label = 0;
   for (let at = length - byteCount; at < length; at++) label = label * 256 + bytes[at];
   return label;

@@ -1,18 +1,18 @@
 /** Merges the states of several sorted segments, and drops duplicates. */
-import type { StateReader } from "./state-reader.ts";
+import type { SegmentReader } from "./state-reader.ts";
 
 export class MergedStates {
   /** The readers that have strings left, the one with the smallest current string first. */
-  readonly #readers: StateReader[] = [];
+  readonly #readers: SegmentReader[] = [];
   /** The current string. */
   readonly bytes: Uint8Array;
   length = 0;
   /** The length of the prefix that the current string shares with the previous one. */
   shared = 0;
   /** The reader that supplied the current string. */
-  from: StateReader | null = null;
+  from: SegmentReader | null = null;
 
-  constructor(readers: readonly StateReader[], bytesMax: number) {
+  constructor(readers: readonly SegmentReader[], bytesMax: number) {
     this.bytes = new Uint8Array(bytesMax);
     for (const reader of readers) if (reader.next()) this.#insert(reader);
   }
@@ -52,7 +52,7 @@ export class MergedStates {
     if (!isOver) this.#insert(reader);
   }
 
-  #insert(reader: StateReader): void {
+  #insert(reader: SegmentReader): void {
     const readers = this.#readers;
     let low = 0;
     let high = readers.length;
@@ -65,7 +65,7 @@ export class MergedStates {
   }
 }
 
-function isBefore(a: StateReader, b: StateReader): boolean {
+function isBefore(a: SegmentReader, b: SegmentReader): boolean {
   const most = Math.min(a.length, b.length);
   let at = 0;
   while (at < most && a.bytes[at] === b.bytes[at]) at++;

@@ -13,7 +13,7 @@ export interface Segment {
   readonly byteCount: number;
 }
 
-export class StateReader {
+export class SegmentReader {
   /** The current string. */
   readonly bytes: Uint8Array;
   length = 0;

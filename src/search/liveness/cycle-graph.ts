@@ -3,7 +3,7 @@
 import type { Engine } from "../../engine/engine.ts";
 import type { FairGraph } from "./fair-components.ts";
 import type { FairSteps } from "./fair-steps.ts";
-import type { Nodes } from "./nodes.ts";
+import type { LivenessNodes } from "./nodes.ts";
 import { throwIfStopped } from "./stopping.ts";
 
 /** The states that may lie on cycles. `states` holds their ids, and `refusedBy` the bounds that block each process. */
@@ -16,7 +16,7 @@ export interface CycleGraph extends FairGraph {
  * Returns the graph of the states that may lie on cycles, which are the states that trimming.ts did not remove.
  * Overwrites the in-degrees in `nodes`.
  */
-export function cycleGraph({ space, memory }: Engine, nodes: Nodes, steps: FairSteps): CycleGraph {
+export function cycleGraph({ space, memory }: Engine, nodes: LivenessNodes, steps: FairSteps): CycleGraph {
   const ids = new Int32Array(space.from.length);
   const { table } = space;
   const { words } = nodes;

@@ -30,7 +30,7 @@ export interface FairGraph {
 }
 
 /** The operations on permutations, which are identified by rank. */
-export interface Renamings {
+export interface PermutationGroup {
   readonly composed: (first: number, second: number) => number;
   readonly inverse: (rank: number) => number;
   readonly process: (process: number, rank: number) => number;
@@ -38,7 +38,7 @@ export interface Renamings {
   readonly values: (rank: number) => Int32Array;
 }
 
-export interface Sought {
+export interface FairCycleQuery {
   /** The number of instances of the property. A node is state * valueCount + instance. */
   readonly valueCount: number;
   /** 1 for each node in which the behaviour may stay. */
@@ -51,7 +51,11 @@ export interface Sought {
 }
 
 /** Returns the nodes of each component in which a fair behaviour can stay forever. */
-export function fairComponents(graph: FairGraph, renamings: Renamings, sought: Sought): Int32Array[] {
+export function fairComponents(
+  graph: FairGraph,
+  renamings: PermutationGroup,
+  sought: FairCycleQuery,
+): Int32Array[] {
   const { firstStep, to, rank, by, firstProcess, process, isRefused } = graph;
   const { valueCount, region, recurring, refusedCounts, isStrong } = sought;
   const nodeCount = graph.size * valueCount;

@@ -12,9 +12,9 @@
 import type { Engine } from "../../engine/engine.ts";
 import type { TemporalDecision } from "../../engine/properties/findings.ts";
 import { type CycleGraph, cycleGraph } from "./cycle-graph.ts";
-import { fairComponents, type Renamings } from "./fair-components.ts";
+import { fairComponents, type PermutationGroup } from "./fair-components.ts";
 import type { FairSteps } from "./fair-steps.ts";
-import type { Nodes, TemporalProperty } from "./nodes.ts";
+import type { LivenessNodes, TemporalProperty } from "./nodes.ts";
 import { knownRenamings } from "./renamings.ts";
 import { throwIfStopped } from "./stopping.ts";
 
@@ -36,16 +36,16 @@ export function nodeOf({ check }: TemporalProperty, state: number, value: number
 /** Decides one property at a time. All properties share the graph, which is built on first use. */
 export class FairSccCheck {
   readonly #engine: Engine;
-  readonly #nodes: Nodes;
+  readonly #nodes: LivenessNodes;
   readonly #steps: FairSteps;
-  readonly #renamingsOf: (property: TemporalProperty) => Renamings;
+  readonly #renamingsOf: (property: TemporalProperty) => PermutationGroup;
   /** The state that was loaded last. */
   readonly #ids: Int32Array;
   #knownGraph: CycleGraph | null = null;
   /** The states where no fair process is enabled, each with the bounds that block fair processes there, as bits. */
   #knownStops: ReadonlyMap<number, number> | null = null;
 
-  constructor(engine: Engine, nodes: Nodes, steps: FairSteps) {
+  constructor(engine: Engine, nodes: LivenessNodes, steps: FairSteps) {
     this.#engine = engine;
     this.#nodes = nodes;
     this.#steps = steps;

@@ -24,7 +24,7 @@ export const CONSTRAINT_BIT = 1 << 31;
 /** The process number of a step that is not fair. */
 const NOT_FAIR = -1;
 
-export interface Change {
+export interface ProcessStep {
   readonly instance: Instance;
   readonly outcome: CompiledOutcome;
   readonly to: Int32Array;
@@ -33,7 +33,7 @@ export interface Change {
 
 export interface StateSteps {
   /** All steps that change the state and stay within the constraints. */
-  readonly changes: readonly Change[];
+  readonly changes: readonly ProcessStep[];
   /** The enabled processes. */
   readonly possible: ReadonlySet<number>;
   /** The processes that are blocked only by bounds. Maps each one to the bit set of those bounds. */
@@ -62,7 +62,7 @@ export function fairSteps({ model, parts, transitions, checks }: Engine) {
   return { of: stepsOf, isStrong: (process: number) => processes[process].isStrong, renamed: renamedProcess };
 
   function stepsOf(ids: Int32Array): StateSteps {
-    const changes: Change[] = [];
+    const changes: ProcessStep[] = [];
     const possible = new Set<number>();
     const refused = new Map<number, number>();
     const refuse = (process: number, by: number): void => {

@@ -12,7 +12,7 @@ import { Stepper } from "../../engine/step/stepper.ts";
 import type { Violation } from "../../engine/step/trace.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
 import type { GraphLasso } from "../../spec/model/formulas.ts";
-import type { View } from "../../spec/model/front-end.ts";
+import type { TlaView } from "../../spec/model/front-end.ts";
 import { BFS } from "../bfs/control.ts";
 import { hasQuadrupled, takeRange } from "../bfs/levels.ts";
 import { sampleOf } from "../methods/search-kind.ts";
@@ -37,13 +37,13 @@ const STORED_PER_CHECKED = { large: 8, small: 32 };
 
 export class FormulaSearch {
   readonly #engine: Engine;
-  readonly #view: View | null;
+  readonly #view: TlaView | null;
   readonly #depthMax: number | null;
   readonly #checks: readonly Check[];
   /** The counterexamples, by property name. Filled only in the worker that decides. */
   readonly #found = new Map<string, { readonly path: GraphLasso } & ReturnType<WholeGraph["follow"]>>();
 
-  constructor(engine: Engine, view: View | null, depthMax: number | null) {
+  constructor(engine: Engine, view: TlaView | null, depthMax: number | null) {
     this.#depthMax = depthMax;
     this.#engine = engine;
     this.#view = view;

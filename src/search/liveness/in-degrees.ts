@@ -6,7 +6,7 @@
 import type { StateSpace } from "../../engine/state-space.ts";
 import type { SharedMemory } from "../../engine/store/memory.ts";
 import type { Model } from "../../spec/model/model.ts";
-import type { Nodes } from "./nodes.ts";
+import type { LivenessNodes } from "./nodes.ts";
 import { TemporalPass } from "./temporal-pass.ts";
 
 export class InDegrees extends TemporalPass {
@@ -15,7 +15,7 @@ export class InDegrees extends TemporalPass {
   /** For each parent state in the batch: 1 if it has a fair step. */
   #hasFairStep = new Uint8Array(0);
 
-  constructor(space: StateSpace, memory: SharedMemory, nodes: Nodes, { actions, fairness }: Model) {
+  constructor(space: StateSpace, memory: SharedMemory, nodes: LivenessNodes, { actions, fairness }: Model) {
     super(space, memory, nodes);
     const fair = new Set(fairness.flatMap((one) => one.actions));
     this.#isFair = Uint8Array.from(actions, ({ name }) => (fair.has(name) ? 1 : 0));

@@ -12,20 +12,20 @@ import { cached } from "../../base/maps.ts";
 import type { CheckInstance } from "../../engine/properties/check.ts";
 import {
   compareSteps,
-  type Path,
-  type Step,
+  type EncodedStep,
+  type EncodedTrace,
   type TraceContext,
   TracePrefix,
 } from "../trace/counterexample.ts";
 import { AT_END, FAULT_COST, STEP_COST } from "./distances.ts";
 import { type Decision, nodeOf } from "./fair-scc-check.ts";
-import type { Change, FairSteps, StateSteps } from "./fair-steps.ts";
-import type { Nodes, TemporalProperty } from "./nodes.ts";
+import type { FairSteps, ProcessStep, StateSteps } from "./fair-steps.ts";
+import type { LivenessNodes, TemporalProperty } from "./nodes.ts";
 
 /** The search for the shortest loop gives up after this many partial loops (see Place). */
 const PLACES_MAX = 20_000;
 
-export interface Lasso extends Path {
+export interface EncodedLasso extends EncodedTrace {
   /** The number of steps before the loop; all steps if the behaviour ends. */
   readonly loopTo: number;
   readonly instance: CheckInstance;
@@ -43,18 +43,22 @@ interface Place {
   /** For `eventuallyAlways`: whether the predicate is false somewhere in the loop. Always true for other properties. */
   readonly hasRecurred: boolean;
   readonly before: Place | null;
-  readonly change: Change | null;
+  readonly change: ProcessStep | null;
 }
 
 interface DecidedGraph {
-  readonly nodes: Nodes;
+  readonly nodes: LivenessNodes;
   readonly fairSteps: FairSteps;
   readonly property: TemporalProperty;
   readonly decision: Decision;
 }
 
 /** Builds the lasso, given a path that ends in the state where the violation begins. */
-export function lassoOf({ start, steps }: Path, context: TraceContext, decided: DecidedGraph): Lasso {
+export function lassoOf(
+  { start, steps }: EncodedTrace,
+  context: TraceContext,
+  decided: DecidedGraph,
+): EncodedLasso {
   const { nodes, fairSteps, property, decision } = decided;
   const stepsByState = new Map<string, StateSteps>();
   const instance = brokenIn(steps.at(-1)?.to ?? start);
@@ -101,9 +105,9 @@ export function lassoOf({ start, steps }: Path, context: TraceContext, decided: 
     return best;
   }
 
-  function nearer(ids: Int32Array, distance: number): Step {
+  function nearer(ids: Int32Array, distance: number): EncodedStep {
     const leap = prefix.leap();
-    let best: Change | null = null;
+    let best: ProcessStep | null = null;
     for (const change of fairSteps.of(ids).changes) {
       const there = distanceOf(change.to, instance);
       const cost = STEP_COST + (change.outcome.fault === null ? 0 : FAULT_COST);
@@ -115,7 +119,7 @@ export function lassoOf({ start, steps }: Path, context: TraceContext, decided: 
     return best;
   }
 
-  function loopFrom(ids: Int32Array): Step[] {
+  function loopFrom(ids: Int32Array): EncodedStep[] {
     const isHome = (place: Place): boolean => place.ids.every((part, at) => part === ids[at]);
     const isDone = (place: Place): boolean =>
       place.waiting.length === 0 &&
@@ -167,7 +171,7 @@ export function lassoOf({ start, steps }: Path, context: TraceContext, decided: 
     return decision.componentOf.get(nodeAt(to, instance)) === decision.componentOf.get(endNode);
   }
 
-  function enter(before: Place | null, change: Change | null, ids: Int32Array): Place {
+  function enter(before: Place | null, change: ProcessStep | null, ids: Int32Array): Place {
     const outgoing = cached(stepsByState, ids.join(), () => fairSteps.of(ids));
     const { kind, check } = property;
     const here = [...outgoing.possible, ...outgoing.refused.keys()];
@@ -212,8 +216,8 @@ function keyOf({ ids, waiting, owed, served, hasRecurred }: Place, isExact: bool
   return isExact ? [ids, waiting, owed, served, hasRecurred].join(";") : ids.join();
 }
 
-function stepsTo(place: Place): Step[] {
-  const steps: Step[] = [];
+function stepsTo(place: Place): EncodedStep[] {
+  const steps: EncodedStep[] = [];
   for (let at: Place | null = place; at?.change != null; at = at.before) steps.unshift(at.change);
   return steps;
 }

@@ -11,10 +11,15 @@ import { fairnessOf, lacksFairness } from "../../engine/step/lasso-check.ts";
 import { readerOf, type Stepper } from "../../engine/step/stepper.ts";
 import type { Violation } from "../../engine/step/trace.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
-import { type FairGraph, fairComponents, type Renamings, type Sought } from "./fair-components.ts";
+import {
+  type FairCycleQuery,
+  type FairGraph,
+  fairComponents,
+  type PermutationGroup,
+} from "./fair-components.ts";
 import { NO_PROCESS, type SmallGraph, smallGraphOf } from "./small-graph.ts";
 
-const NO_RENAMING: Renamings = {
+const NO_RENAMING: PermutationGroup = {
   composed: () => 0,
   inverse: () => 0,
   process: (process) => process,
@@ -40,7 +45,7 @@ function neededActions(stepper: Stepper, property: PropertyDefinition): string[]
   if (graph === null) return [];
   const declared = graph.actions.map(({ name }) => fairnessOf(model, name));
   const violations = productOf(property.bindings).map(
-    (bound): Sought => ({
+    (bound): FairCycleQuery => ({
       ...violatingStates(graph, property, bound),
       valueCount: 1,
       refusedCounts: false,
@@ -68,7 +73,7 @@ function violatingStates(
   { states, initial, steps }: SmallGraph,
   property: PropertyDefinition,
   bound: Record<string, unknown>,
-): Pick<Sought, "region" | "recurring"> {
+): Pick<FairCycleQuery, "region" | "recurring"> {
   const isTrue = (kind: PropertyDefinition["kind"] | "premise", state: number): boolean => {
     const answer = ask({ kind, of: property }, bound, readerOf(states[state]));
     if (answer instanceof Error) throw answer;

@@ -37,7 +37,7 @@ function isPending(kind: string): boolean {
 /** The cache of `moved` is emptied above this many permutations. */
 const MOVED_MAX = 2 ** 16;
 
-export class Nodes {
+export class LivenessNodes {
   readonly properties: readonly TemporalProperty[];
   readonly words: Int32Array;
   readonly stride: number;
@@ -60,7 +60,7 @@ export class Nodes {
     this.#checks = checks;
     this.#names = names;
     this.words = memory.nodes;
-    this.stride = Nodes.words(model);
+    this.stride = LivenessNodes.words(model);
     let bits = 0;
     this.properties = checks.all.flatMap((check) => {
       const { kind, name } = check;

@@ -2,19 +2,19 @@
 
 import { cached } from "../../base/maps.ts";
 import type { Permutation, ScalarsetMembers } from "../../engine/symmetry/permutation.ts";
-import type { Renamings } from "./fair-components.ts";
+import type { PermutationGroup } from "./fair-components.ts";
 import type { FairSteps } from "./fair-steps.ts";
-import type { Nodes, TemporalProperty } from "./nodes.ts";
+import type { LivenessNodes, TemporalProperty } from "./nodes.ts";
 
-/** Returns a function that gives the Renamings of a property. All properties share one set of caches. */
-export function knownRenamings(names: ScalarsetMembers, steps: FairSteps, nodes: Nodes) {
+/** Returns a function that gives the PermutationGroup of a property. All properties share one set of caches. */
+export function knownRenamings(names: ScalarsetMembers, steps: FairSteps, nodes: LivenessNodes) {
   const permutations = new Map<number, Permutation>();
   const inverses = new Map<number, number>();
   const products = new Map<number, Map<number, number>>();
   const processes = new Map<number, Map<number, number>>();
   const permutationOf = (rank: number): Permutation =>
     cached(permutations, rank, () => names.permutationOf(rank));
-  return (property: TemporalProperty): Renamings => ({
+  return (property: TemporalProperty): PermutationGroup => ({
     composed(first, second) {
       if (first === 0) return second;
       if (second === 0) return first;

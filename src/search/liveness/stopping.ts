@@ -3,17 +3,17 @@ import { STOP } from "../../engine/stop.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
 
 /** Thrown when a limit or an interrupt stops the search. */
-export class Stopped extends Error {}
+export class LivenessStopped extends Error {}
 
 export function throwIfStopped({ control }: SharedMemory): void {
-  if (control[CONTROL.interrupt] !== STOP.none) throw new Stopped();
+  if (control[CONTROL.interrupt] !== STOP.none) throw new LivenessStopped();
 }
 
-/** Runs `work` until it returns or throws `Stopped`. */
+/** Runs `work` until it returns or throws `LivenessStopped`. */
 export function untilStopped(work: () => void): void {
   try {
     work();
   } catch (error) {
-    if (!(error instanceof Stopped)) throw error;
+    if (!(error instanceof LivenessStopped)) throw error;
   }
 }

@@ -2,16 +2,16 @@
 import type { Pass, StateSpace } from "../../engine/state-space.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
-import type { Nodes } from "./nodes.ts";
+import type { LivenessNodes } from "./nodes.ts";
 
 export abstract class TemporalPass implements Pass {
   protected readonly space: StateSpace;
   protected readonly memory: SharedMemory;
-  protected readonly nodes: Nodes;
+  protected readonly nodes: LivenessNodes;
   /** States that need expanding although the pass has gone by them. This worker expands them next. */
   protected readonly late: number[] = [];
 
-  constructor(space: StateSpace, memory: SharedMemory, nodes: Nodes) {
+  constructor(space: StateSpace, memory: SharedMemory, nodes: LivenessNodes) {
     this.space = space;
     this.memory = memory;
     this.nodes = nodes;

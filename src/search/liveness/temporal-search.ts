@@ -21,7 +21,7 @@ import { type FairSteps, fairSteps } from "./fair-steps.ts";
 import { InDegrees } from "./in-degrees.ts";
 import { lassoOf } from "./lasso.ts";
 import { missingFairnessOf } from "./missing-fairness.ts";
-import { Nodes, type TemporalProperty } from "./nodes.ts";
+import { LivenessNodes, type TemporalProperty } from "./nodes.ts";
 import { Obligations } from "./obligations.ts";
 import { untilStopped } from "./stopping.ts";
 import { Trimming } from "./trimming.ts";
@@ -41,7 +41,7 @@ export class TemporalSearch {
   readonly obligations: Obligations;
   readonly #distances: Distances;
   readonly #engine: Engine;
-  readonly #nodes: Nodes;
+  readonly #nodes: LivenessNodes;
   readonly #steps: FairSteps;
   /** Filled only in the worker of rank 0. */
   readonly #decisions = new Map<TemporalProperty, Decision>();
@@ -49,7 +49,7 @@ export class TemporalSearch {
   constructor(engine: Engine) {
     const { model, memory, space, parts, checks } = engine;
     this.#engine = engine;
-    this.#nodes = new Nodes(model, checks, parts.names, memory);
+    this.#nodes = new LivenessNodes(model, checks, parts.names, memory);
     this.#steps = fairSteps(engine);
     this.#distances = new Distances(space, memory, this.#nodes);
     this.inDegrees = new InDegrees(space, memory, this.#nodes, model);

@@ -12,11 +12,11 @@ import { EvaluationError, messageOf, UnsupportedError } from "../../spec/errors.
 import { IntList } from "../../spec/int-list.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { GraphLasso, StateGraph } from "../../spec/model/formulas.ts";
-import type { View } from "../../spec/model/front-end.ts";
+import type { TlaView } from "../../spec/model/front-end.ts";
 import { initialStates } from "../bfs/initial-states.ts";
 import { viewKeys } from "../bfs/view-keys.ts";
 import { HashIndex } from "../hash-index.ts";
-import { isInside, type Step } from "../trace/counterexample.ts";
+import { type EncodedStep, isInside } from "../trace/counterexample.ts";
 import { throwIfStopped } from "./stopping.ts";
 
 /** Selects the first levels of a graph: at most `levelsMax`, with at most `statesMax` states in total. */
@@ -28,7 +28,7 @@ export interface FirstLevels {
 export type WholeGraph = ReturnType<typeof wholeGraph>;
 
 /** `only` limits the graph to its first levels. A step to a later state counts as enabled, but is never taken. */
-export function wholeGraph(engine: Engine, view: View | null, only: FirstLevels | null) {
+export function wholeGraph(engine: Engine, view: TlaView | null, only: FirstLevels | null) {
   const { model, memory, parts, tree, transitions, checks } = engine;
   const width = model.slotCount;
   /** The part ids of all states, `width` for each. */
@@ -91,7 +91,7 @@ export function wholeGraph(engine: Engine, view: View | null, only: FirstLevels 
   /** Converts a lasso of the graph into steps of the spec. With a VIEW, the states may differ from the graph's. */
   function follow(path: GraphLasso): {
     readonly states: readonly Int32Array[];
-    readonly steps: readonly Step[];
+    readonly steps: readonly EncodedStep[];
   } {
     const states = [idsOf(path.start)];
     const steps = path.steps.map((step) => {

@@ -6,9 +6,9 @@
 import type { Dump, Walks } from "../../spec/model/ordered.ts";
 import type { Method, Plan } from "../plan/plan.ts";
 
-export type Task = SampleKind | GuidedKind | WalkBatchKind | OrderedKind | TlcWalksKind;
+export type WorkerTask = SampleKind | GuidedKind | WalkBatchKind | OrderedKind | TlcWalksKind;
 
-export type SearchKind = Task | KindWithoutInput;
+export type SearchKind = WorkerTask | KindWithoutInput;
 
 interface KindWithoutInput {
   /**
@@ -72,7 +72,7 @@ export interface TlcWalksKind {
 interface MethodRow {
   /** The kind of a search without a task. */
   readonly kind: KindWithoutInput;
-  readonly tasks?: readonly Task["name"][];
+  readonly tasks?: readonly WorkerTask["name"][];
 }
 
 const REDUCED: MethodRow = { kind: { name: "reduced" } };
@@ -91,7 +91,7 @@ const KINDS: Readonly<Record<Method, MethodRow>> = {
 
 interface Planned {
   readonly plan: Plan;
-  readonly task?: Task;
+  readonly task?: WorkerTask;
 }
 
 export function kindOf({ plan: { method }, task }: Planned): SearchKind {

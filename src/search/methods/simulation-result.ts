@@ -79,7 +79,7 @@ export interface UndelayedCoverage {
 }
 
 /** The failures of a library that have one cause. */
-export interface Finding {
+export interface LibraryFinding {
   readonly name: string;
   /** Set if `--known` covers `name`, but the finding is new all the same: the name of the failure that is not covered. */
   readonly newName?: string;
@@ -136,7 +136,7 @@ export type LoweringEnd = "interrupt" | "seconds" | "memory" | "attempts" | "err
 
 // This type extends no other, because the generator of docs/schemas would make inherited fields required.
 /** The exhaustive search with which a user checks a repair. */
-export interface RepairSearch {
+export interface RepairCheckSearch {
   /** The lowest parameters of budgets and bounds that are known to show the violations. */
   readonly parameters: Readonly<Record<string, number | boolean | string>>;
   /** The values that the reported traces use, for those of `parameters` that differ. Absent if there are none. */
@@ -150,4 +150,4 @@ export interface RepairSearch {
 }
 
 /** The result of lowering a failure's parameters. */
-export type Needed = Omit<RepairSearch, "command">;
+export type Needed = Omit<RepairCheckSearch, "command">;

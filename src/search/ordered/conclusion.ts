@@ -3,13 +3,13 @@ import type { Engine } from "../../engine/engine.ts";
 import { STOP, stopTraits } from "../../engine/stop.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
 import type { SearchOptions } from "../options.ts";
-import type { Outcomes } from "../result-data.ts";
+import type { SearchData } from "../result-data.ts";
 import { orderedOptions } from "./ordered-program.ts";
 
 /** To get the output of Print, a search with up to this many states is repeated in TLC's order. */
 const PRINTED_STATES_MAX = 100_000;
 
-export function concluded(engine: Engine, options: SearchOptions, searched: Outcomes): Outcomes {
+export function concluded(engine: Engine, options: SearchOptions, searched: SearchData): SearchData {
   const { model } = engine;
   if (model.frontEnd === null) return searched;
   let outcomes = printed(engine, options, searched);
@@ -40,7 +40,7 @@ export function concluded(engine: Engine, options: SearchOptions, searched: Outc
 }
 
 /** Repeats a small search in TLC's order to get the output of Print. Reusing a cached evaluation prints nothing. */
-function printed({ model, memory }: Engine, options: SearchOptions, outcomes: Outcomes): Outcomes {
+function printed({ model, memory }: Engine, options: SearchOptions, outcomes: SearchData): SearchData {
   const { stop, distinct, symmetry, specWarnings } = outcomes;
   const others = specWarnings.filter(({ name }) => name !== "Print");
   if (outcomes.inOrder !== undefined) return { ...outcomes, specWarnings: others };

@@ -1,11 +1,11 @@
 import { appendOutput, writeOutput } from "../../base/files/outputs.ts";
-import type { Write } from "../../spec/model/ordered.ts";
+import type { WriteText } from "../../spec/model/ordered.ts";
 import { StorageError } from "../disk/storage.ts";
 
 const PENDING_LENGTH_MAX = 2 ** 16;
 
 /** Returns a buffered writer that replaces the file of `option`. Calling it without text flushes the buffer. */
-export function dumpFile(file: string, option = "-dump"): Write {
+export function dumpFile(file: string, option = "-dump"): WriteText {
   let [pending, isBegun] = ["", false];
   return (text) => {
     pending += text ?? "";

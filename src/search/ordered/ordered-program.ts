@@ -1,4 +1,4 @@
-/** Runs the ordered search of a TLA+ spec (src/tla/run) within the limits, and converts its result to Outcomes. */
+/** Runs the ordered search of a TLA+ spec (src/tla/run) within the limits, and converts its result to SearchData. */
 
 import type { Engine } from "../../engine/engine.ts";
 import { isOfProperty, type Violation } from "../../engine/step/trace.ts";
@@ -8,12 +8,12 @@ import type { SourceLocation } from "../../spec/call-site.ts";
 import { SpecError } from "../../spec/errors.ts";
 import { appliedView } from "../../spec/model/front-end.ts";
 import type { Model } from "../../spec/model/model.ts";
-import type { Counts, OrderedOptions, OrderedResult } from "../../spec/model/ordered.ts";
-import type { Task } from "../methods/search-kind.ts";
+import type { OrderedOptions, OrderedResult, TlcStatistics } from "../../spec/model/ordered.ts";
+import type { WorkerTask } from "../methods/search-kind.ts";
 import { isDepthFirst, sampleOf } from "../methods/search-kind.ts";
 import type { SearchOptions } from "../options.ts";
 import { EXIT_BOUND, type PropertyResult } from "../result.ts";
-import { constraintBound, type Outcomes, ResultData } from "../result-data.ts";
+import { constraintBound, ResultData, type SearchData } from "../result-data.ts";
 import { dumpFile } from "./dump-file.ts";
 import { violationOf } from "./ordered-trace.ts";
 
@@ -29,7 +29,7 @@ interface Order {
 }
 
 /** Returns the option or construct that requires the ordered search, or null. */
-export function orderOf({ frontEnd }: Model, task: Task | undefined): Order | null {
+export function orderOf({ frontEnd }: Model, task: WorkerTask | undefined): Order | null {
   const ofSpec = frontEnd?.run.order ?? null;
   if (task?.name === "tlc-walks") return { name: "-simulate", location: null };
   if (task?.name !== "ordered") return ofSpec;
@@ -52,7 +52,7 @@ export function orderedOptions(model: Model, options: SearchOptions): Omit<Order
 }
 
 export interface OrderedReport {
-  readonly outcomes: Outcomes;
+  readonly outcomes: SearchData;
   readonly violations: readonly Violation[];
 }
 
@@ -60,7 +60,10 @@ export function searchInOrder(engine: Engine, options: SearchOptions): OrderedRe
   const { model, memory, findings } = engine;
   const { control, stats } = memory;
   const { search } = model.frontEnd!.run;
-  const mustStop = ({ generated, distinct, queue, diameter }: Counts, depth: number | null): boolean => {
+  const mustStop = (
+    { generated, distinct, queue, diameter }: TlcStatistics,
+    depth: number | null,
+  ): boolean => {
     stats[STATS.generated] = generated;
     stats[STATS.distinct] = distinct;
     stats[STATS.expanded] = distinct - queue;
@@ -114,7 +117,7 @@ export function reportOf(engine: Engine, options: SearchOptions, found: OrderedR
     : `the spec uses ${order.name}. For such a spec, dscheck applies SYMMETRY only if no temporal property is checked. If the spec prints output or writes data, you must also pass --trust-symmetry`;
   const message = `SYMMETRY is not applied, so the search may count more states than TLC: ${cause}`;
   const lacksSymmetry = !isWalks && base.symmetry.length > 0 && !found.isSymmetric;
-  const outcomes: Outcomes = {
+  const outcomes: SearchData = {
     ...base,
     stop,
     levels,

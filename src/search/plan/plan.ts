@@ -6,7 +6,7 @@
 import type { AboutSets, SwitchedOffShortcut } from "../../engine/objections/objection.ts";
 import { firstPlanOfPaths, type PlanOfPaths } from "../../engine/objections/paths.ts";
 import type { Splits } from "../../engine/split/plan.ts";
-import type { Remark } from "../../spec/model/front-end.ts";
+import type { FrontEndRemark } from "../../spec/model/front-end.ts";
 import type { IgnoreOff, MessagesToKeep } from "../../spec/state/ignoring.ts";
 
 export type Method =
@@ -30,14 +30,14 @@ export type Method =
   | "paths";
 
 /** The choices of the user. */
-export interface Asked {
+export interface RequestedPlan {
   readonly method: Method;
   readonly symmetry: boolean;
   readonly skipsIdle: boolean;
 }
 
-export interface Plan extends Asked {
-  readonly asked: Asked;
+export interface Plan extends RequestedPlan {
+  readonly asked: RequestedPlan;
   readonly shortcutsOff: readonly SwitchedOffShortcut[];
   /** The networks on which `m.ignore` is off. */
   readonly ignoreOff: readonly IgnoreOff[];
@@ -73,7 +73,7 @@ export interface Postponed {
 /** Why the plan lacks a reduction that the user or the spec has asked for. */
 export interface GivenUp {
   readonly skipIdle?: string | undefined;
-  readonly symmetry?: Remark | undefined;
+  readonly symmetry?: FrontEndRemark | undefined;
   readonly reduce?: string;
   readonly rounds?: AboutSets & { readonly because: string };
 }
@@ -88,7 +88,7 @@ export interface Attempt {
 }
 
 /** The first plan has every reduction that the user allows. */
-export function firstPlan(asked: Asked): Plan {
+export function firstPlan(asked: RequestedPlan): Plan {
   return {
     ...asked,
     asked,
@@ -108,7 +108,7 @@ export function firstPlan(asked: Asked): Plan {
 }
 
 /** Returns the first plan of a method. By default, it has the reductions of a check without options. */
-export function planFor(method: Method, asked: Partial<Omit<Asked, "method">> = {}): Plan {
+export function planFor(method: Method, asked: Partial<Omit<RequestedPlan, "method">> = {}): Plan {
   return firstPlan({ method, symmetry: true, skipsIdle: false, ...asked });
 }
 

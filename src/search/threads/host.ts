@@ -9,15 +9,15 @@ import { specScope } from "../../base/spec-scope.ts";
 import { haveBuiltInsChanged } from "../../sanitizer/reuse/built-ins.ts";
 import { areSelfContained } from "../../spec/source-facts.ts";
 import { collectGarbage, freeReserved } from "../memory/reserved.ts";
-import { Inbox } from "./inbox.ts";
+import { PortQueue } from "./inbox.ts";
 import {
-  type Condition,
   type FromHost,
   type HostData,
   type JobOrder,
   type JobPort,
   type JobProgram,
   NEVER_LOADED,
+  type ThreadCondition,
   type ToHost,
 } from "./protocol.ts";
 
@@ -29,7 +29,7 @@ const COLLECTED_BYTES_MAX = 256 * 2 ** 20;
 
 const PAUSES_MS = [20, 60];
 
-const inbox = new Inbox<ToHost>(parentPort!);
+const inbox = new PortQueue<ToHost>(parentPort!);
 
 function send(sent: FromHost): void {
   parentPort!.postMessage(sent);
@@ -69,7 +69,7 @@ async function freePatiently(): Promise<boolean> {
   return freeReserved();
 }
 
-async function cleanUp(): Promise<Condition> {
+async function cleanUp(): Promise<ThreadCondition> {
   // The spec's output must not appear after its report, or in the output of the next check.
   if (process.stderr.writableLength > 0) await new Promise((done) => process.stderr.write("", done));
   if (specScope.isRetired || !areSelfContained()) return "retired";
@@ -83,7 +83,7 @@ async function cleanUp(): Promise<Condition> {
 }
 
 async function serve(): Promise<void> {
-  for (let condition: Condition = "clean"; condition === "clean";) {
+  for (let condition: ThreadCondition = "clean"; condition === "clean";) {
     await runNextJob();
     condition = await cleanUp();
     send({ condition });

@@ -4,7 +4,7 @@ import type { MessagePort } from "node:worker_threads";
  * Queues the messages of a port for one reader. The port keeps the thread alive only while the reader waits, so the
  * event loop drains if a spec awaits a promise that never settles.
  */
-export class Inbox<Message> {
+export class PortQueue<Message> {
   readonly #port: MessagePort;
   readonly #arrived: Message[] = [];
   #wake: () => void = () => {};

@@ -7,7 +7,7 @@ import type { Worker } from "node:worker_threads";
 import Pool from "worker-threads-pool";
 import { environmentKey, threadOptions } from "../node-options.ts";
 import { IdleList } from "./idle-list.ts";
-import type { Condition, FromHost, HostData, ToHost } from "./protocol.ts";
+import type { FromHost, HostData, ThreadCondition, ToHost } from "./protocol.ts";
 
 /** A thread that has not cleaned up this long after its job counts as stuck. */
 const CLEAN_UP_MS = 900;
@@ -33,7 +33,7 @@ export interface JobListener<Message> {
   readonly onExit: (code: number) => void;
 }
 
-export interface Job {
+export interface ThreadJob {
   post(message: unknown): void;
   /** Sets whether the thread keeps the process alive, as it does at first. */
   keepAlive(isKept: boolean): void;
@@ -58,7 +58,7 @@ const pool: PoolState = {
   hasRetired: false,
 };
 
-export function startJob<Message>(request: JobRequest, listener: JobListener<Message>): Job {
+export function startJob<Message>(request: JobRequest, listener: JobListener<Message>): ThreadJob {
   const { program, data, heapMiB = 0 } = request;
   const environment = environmentKey(process.env);
   const suitable = pool.idle.take((one) => one.environment === environment && one.heapMiB >= heapMiB);
@@ -147,7 +147,7 @@ class Thread {
   }
 }
 
-class RunningJob implements Job {
+class RunningJob implements ThreadJob {
   readonly listener: JobListener<unknown>;
   /** Null once the thread is back in the pool, where it may belong to another job. */
   #thread: Thread | null;
@@ -190,7 +190,7 @@ class RunningJob implements Job {
     await this.#thread?.end();
   }
 
-  cleanedUp(condition: Condition): void {
+  cleanedUp(condition: ThreadCondition): void {
     this.#isClean = condition === "clean";
     pool.hasRetired ||= condition === "retired";
     this.#settle();

@@ -20,10 +20,10 @@ export interface JobPort<Sent = unknown> {
  * The condition of a thread after a job. A "clean" thread waits for the next job, and the others exit. A "full" thread
  * holds too much memory. In a "retired" thread, the job has had an effect that cannot be undone.
  */
-export type Condition = "clean" | "full" | "retired";
+export type ThreadCondition = "clean" | "full" | "retired";
 
 export type ToHost = { readonly order: JobOrder } | { readonly message: unknown };
-export type FromHost = { readonly condition: Condition } | { readonly message: unknown };
+export type FromHost = { readonly condition: ThreadCondition } | { readonly message: unknown };
 
 export interface HostData {
   /** The data of the current job, for debuggers and for tests that disturb a search from its spec. */

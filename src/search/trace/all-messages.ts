@@ -8,12 +8,12 @@
 import type { Engine } from "../../engine/engine.ts";
 import { needsMessages, off } from "../../engine/ignore/ignore-off.ts";
 import { writesOf } from "../../engine/transitions/action-evaluations.ts";
-import type { ReplayedStep } from "../../engine/transitions/replay.ts";
+import type { UncachedStep } from "../../engine/transitions/replay.ts";
 import { initialStates } from "../bfs/initial-states.ts";
 
 interface Rules {
   /** Orders steps by content. */
-  readonly compare: (a: ReplayedStep, b: ReplayedStep) => number;
+  readonly compare: (a: UncachedStep, b: UncachedStep) => number;
   /** Whether the trace may end in a state. */
   readonly isEnd: (ids: Int32Array) => boolean;
 }
@@ -22,9 +22,9 @@ interface Rules {
 export function withAllMessages(
   engine: Engine,
   reducedStart: Int32Array,
-  reduced: readonly ReplayedStep[],
+  reduced: readonly UncachedStep[],
   { compare, isEnd }: Rules,
-): { readonly start: Int32Array; readonly steps: readonly ReplayedStep[] } {
+): { readonly start: Int32Array; readonly steps: readonly UncachedStep[] } {
   const { model, parts, ignored, transitions } = engine;
   const { learned } = ignored;
   if (learned === null) return { start: reducedStart, steps: reduced };
@@ -41,28 +41,28 @@ export function withAllMessages(
     return settled.every((part, slot) => part === wanted[slot]);
   };
   const start = keeping(() => initialStates(engine)).find((full) => reducesTo(full, reducedStart))!;
-  const steps: ReplayedStep[] = [];
+  const steps: UncachedStep[] = [];
   let ids = start;
-  const possible = (): ReplayedStep[] => keeping(() => transitions.replay.successors(ids)).sort(compare);
-  const deliversDropped = ({ instance: { slot, action }, outcome, to }: ReplayedStep): boolean => {
+  const possible = (): UncachedStep[] => keeping(() => transitions.replay.successors(ids)).sort(compare);
+  const deliversDropped = ({ instance: { slot, action }, outcome, to }: UncachedStep): boolean => {
     if (action.receive === null || outcome.fault !== null || to[slot] === ids[slot]) return false;
     const message = parts.internMessage(action.receive.network.ordinal, outcome.argument);
     return ignored.linksAt[slot].some((link) => ignored.isIgnored(link, message, ids[link.receiver]));
   };
-  const take = (step: ReplayedStep | undefined): void => {
+  const take = (step: UncachedStep | undefined): void => {
     const because = "a counterexample may depend on a message that was dropped";
     if (step === undefined) throw needsMessages(off([...model.learnedNetworks], because));
     steps.push(step);
     ids = step.to;
   };
   for (const { instance, outcome, to } of reduced) {
-    const isSame = (step: ReplayedStep): boolean =>
+    const isSame = (step: UncachedStep): boolean =>
       step.instance === instance &&
       step.outcome.fault === outcome.fault &&
       step.outcome.label?.key === outcome.label?.key &&
       reducesTo(step.to, to);
     // A step waits for the queue that it receives from, or for an unordered link on which it calls `sendOnce`.
-    const isInTheWay = ({ instance: { slot, action } }: ReplayedStep): boolean =>
+    const isInTheWay = ({ instance: { slot, action } }: UncachedStep): boolean =>
       action.receive?.network.role === "channel"
         ? slot === instance.slot
         : writesOf(outcome).some((write) => write.slot === slot);

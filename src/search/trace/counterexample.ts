@@ -17,7 +17,7 @@ import { compareBytes } from "../../engine/parts/codec.ts";
 import { type Check, instanceOn } from "../../engine/properties/check.ts";
 import type { Checks } from "../../engine/properties/checks.ts";
 import type { Finding } from "../../engine/properties/findings.ts";
-import type { FailedPath, Failure } from "../../engine/step/causes.ts";
+import type { FailedCall, FailedTrace } from "../../engine/step/causes.ts";
 import { type ReadBy, readValues } from "../../engine/step/evaluate.ts";
 import { explanationIn } from "../../engine/step/explanation.ts";
 import { givenBefore } from "../../engine/step/given-steps.ts";
@@ -51,27 +51,27 @@ export interface TraceContext
   readonly audit: Pick<Audit, "expectStep" | "expectAnswer"> | null;
 }
 
-export interface Step {
+export interface EncodedStep {
   readonly instance: Instance;
   readonly outcome: CompiledOutcome;
   readonly to: Int32Array;
 }
 
-export interface Path {
+export interface EncodedTrace {
   readonly start: Int32Array;
-  readonly steps: readonly Step[];
+  readonly steps: readonly EncodedStep[];
 }
 
 /** `path` is the input for finding causes. It is null for a deadlock, which has no reads to explain. */
 export interface Explained {
   readonly violation: Violation;
-  readonly path: FailedPath | null;
+  readonly path: FailedTrace | null;
 }
 
 /** Returns the violation of a finding, with a shortest trace. Runs in the serial section, after the marking pass. */
 export function explained(finding: Finding, context: TraceContext): Explained {
   const path = markedPath(finding, context);
-  const follow = (fewer: readonly Step[]) => followed(finding, context, { ...path, steps: fewer });
+  const follow = (fewer: readonly EncodedStep[]) => followed(finding, context, { ...path, steps: fewer });
   const steps = context.isSampled ? shortened(path.steps, follow) : path.steps;
   const full = withAllMessages(context.engine, path.start, steps, {
     compare: (a, b) => compareSteps(context, a, b),
@@ -81,7 +81,7 @@ export function explained(finding: Finding, context: TraceContext): Explained {
 }
 
 /** Follows the marks along a shortest path to the finding. Prefers paths with fewer faults. */
-export function markedPath(finding: Finding, context: TraceContext): Path {
+export function markedPath(finding: Finding, context: TraceContext): EncodedTrace {
   const start = firstState(finding, context);
   const prefix = new TracePrefix(context);
   let ids = start;
@@ -126,11 +126,16 @@ function lost({ parts }: TraceContext, what: string): Error {
   );
 }
 
-function nextStep(finding: Finding, context: TraceContext, ids: Int32Array, before: TracePrefix): Step {
+function nextStep(
+  finding: Finding,
+  context: TraceContext,
+  ids: Int32Array,
+  before: TracePrefix,
+): EncodedStep {
   const depth = before.steps.length;
   const leap = before.leap();
   const last = depth === finding.levelDepth;
-  let best: Step | null = null;
+  let best: EncodedStep | null = null;
   let bestCost = Number.POSITIVE_INFINITY;
   for (const step of context.transitions.replay.successors(ids)) {
     const fault = step.outcome.fault ? 1 : 0;
@@ -156,7 +161,7 @@ function nextStep(finding: Finding, context: TraceContext, ids: Int32Array, befo
   return best;
 }
 
-function violates(finding: Finding, { findings }: TraceContext, ids: Int32Array, step: Step): boolean {
+function violates(finding: Finding, { findings }: TraceContext, ids: Int32Array, step: EncodedStep): boolean {
   return (
     findings.violates(finding, step.instance.action.ordinal, ids, step.to) &&
     findings.blames(finding, step.outcome.label, ids, step.to)
@@ -165,7 +170,7 @@ function violates(finding: Finding, { findings }: TraceContext, ids: Int32Array,
 
 /** The steps of a trace so far, and the nodes that took them. */
 export class TracePrefix {
-  readonly steps: Step[] = [];
+  readonly steps: EncodedStep[] = [];
   readonly #context: TraceContext;
   readonly #nodes = new Set<Id | null>();
 
@@ -173,7 +178,7 @@ export class TracePrefix {
     this.#context = context;
   }
 
-  push(step: Step): void {
+  push(step: EncodedStep): void {
     this.steps.push(step);
     this.#nodes.add(nodeOf(step));
   }
@@ -183,7 +188,7 @@ export class TracePrefix {
    * 0 if it delivers a message that was just sent, 1 if its node also took the last step, 2 if its node took an earlier
    * step, and 3 otherwise.
    */
-  leap(): (step: Step) => number {
+  leap(): (step: EncodedStep) => number {
     const last = this.steps.at(-1);
     if (last === undefined) return () => 0;
     const encoded = (message: unknown): string => this.#context.parts.codec.encode(message).join();
@@ -202,13 +207,13 @@ export class TracePrefix {
 }
 
 /** Returns the node that takes a step: the receiver of a message, or the first id among the arguments; else null. */
-function nodeOf({ instance, outcome }: Step): Id | null {
+function nodeOf({ instance, outcome }: EncodedStep): Id | null {
   const argument = outcome.argument as Record<string, unknown>;
   const ids = (instance.action.receive === null ? Object.values(argument) : [argument.to]).filter(isId);
   return ids[0] ?? null;
 }
 
-export function compareSteps(context: TraceContext, a: Step, b: Step): number {
+export function compareSteps(context: TraceContext, a: EncodedStep, b: EncodedStep): number {
   const action = a.instance.action.ordinal - b.instance.action.ordinal;
   if (action !== 0) return action;
   const binding = a.instance.declared - b.instance.declared;
@@ -248,8 +253,12 @@ export function compareByContent(
 }
 
 /** Replays `steps` from `start`. Returns the steps up to where the finding occurs, or null if it does not occur. */
-function followed(finding: Finding, context: TraceContext, { start, steps }: Path): Step[] | null {
-  const made: Step[] = [];
+function followed(
+  finding: Finding,
+  context: TraceContext,
+  { start, steps }: EncodedTrace,
+): EncodedStep[] | null {
+  const made: EncodedStep[] = [];
   let ids = start;
   for (const step of steps) {
     const next = sameStep(context, ids, step);
@@ -270,7 +279,7 @@ export function isInside(checks: Checks, ids: Int32Array): boolean {
 }
 
 /** Replays a step's action and arguments in the state `ids`. Returns null if the action is not enabled there. */
-function sameStep(context: TraceContext, ids: Int32Array, step: Step): Step | null {
+function sameStep(context: TraceContext, ids: Int32Array, step: EncodedStep): EncodedStep | null {
   const { parts, transitions } = context;
   const argument = argumentBytes(parts, step.instance, step.outcome);
   const found = transitions
@@ -293,7 +302,7 @@ function endsSo({ kind, action }: Finding, { transitions }: TraceContext, ids: I
   );
 }
 
-function describe(finding: Finding, context: TraceContext, { start, steps }: Path): Explained {
+function describe(finding: Finding, context: TraceContext, { start, steps }: EncodedTrace): Explained {
   const states = [start, ...steps.map((step) => step.to)];
   const stepper = new Stepper(context.transitions.values.declared);
   const { trace, values } = traceOf(
@@ -348,7 +357,7 @@ export function traceOf(
   context: Pick<TraceContext, "audit" | "parts" | "transitions">,
   stepper: Stepper,
   states: readonly Int32Array[],
-  steps: readonly Step[],
+  steps: readonly EncodedStep[],
   failedAction: number | null = null,
 ): { readonly trace: readonly TraceStep[]; readonly values: readonly Parts[] } {
   const values = states.map((ids) => context.transitions.values.all(ids));
@@ -371,7 +380,7 @@ export function traceOf(
 function expectRepeatable(
   { audit, parts, transitions }: Pick<TraceContext, "audit" | "parts" | "transitions">,
   ids: Int32Array,
-  { instance, outcome }: Step,
+  { instance, outcome }: EncodedStep,
 ): void {
   if (audit === null) return;
   const { receive } = instance.action;
@@ -384,7 +393,7 @@ function expectRepeatable(
 }
 
 /** Replays a step with the spec's own functions. Throws a RuleError if they do not lead to the same state. */
-function madeAgain(stepper: Stepper, from: Parts, { instance, outcome }: Step, to: Parts): Successor {
+function madeAgain(stepper: Stepper, from: Parts, { instance, outcome }: EncodedStep, to: Parts): Successor {
   const { name, receive } = instance.action;
   const argument = argumentBytes(stepper, instance, outcome);
   const wanted = stepper.keyOf(to);
@@ -400,7 +409,7 @@ function madeAgain(stepper: Stepper, from: Parts, { instance, outcome }: Step, t
 }
 
 /** Returns the messages that a step sent, with the slots of their links. */
-function sentBy({ parts }: TraceContext, { outcome }: Step): FailedPath["steps"][number]["sent"] {
+function sentBy({ parts }: TraceContext, { outcome }: EncodedStep): FailedTrace["steps"][number]["sent"] {
   const sent: { slot: number; message: unknown }[] = [];
   for (let n = 0; n < outcome.steps.length; n += 2) {
     if (outcome.steps[n + 1] < 0) continue;
@@ -415,10 +424,10 @@ interface Why {
   readonly by: ReadBy;
   readonly instance: string;
   readonly error: Error | null;
-  readonly failure: Failure | null;
+  readonly failure: FailedCall | null;
 }
 
-function why(finding: Finding, context: TraceContext, stepper: Stepper, { start, steps }: Path): Why {
+function why(finding: Finding, context: TraceContext, stepper: Stepper, { start, steps }: EncodedTrace): Why {
   const states = [start, ...steps.map((step) => step.to)];
   const lastStep = states.length - 1;
   const after = states[lastStep];

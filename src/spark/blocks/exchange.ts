@@ -4,12 +4,12 @@ import { avalanche, withRoomFor } from "../../engine/parts/words.ts";
 import { BlockWriter } from "./block-writer.ts";
 import { PartIndex } from "./part-index.ts";
 import { decodeBlock } from "./state-block.ts";
-import { StateReader } from "./state-reader.ts";
+import { BlockReader } from "./state-reader.ts";
 
 const CACHE_BYTES = 2 ** 26;
 
 /** A block of states and their partition. */
-export interface Found {
+export interface PartitionBlock {
   readonly partition: number;
   readonly block: Uint8Array;
 }
@@ -46,7 +46,7 @@ export class Exchange {
     if (slotCount !== this.#state.length)
       throw new Error("the stored states have other variables than the spec");
     const ids = this.#index.numbersOf(block, true).map((number) => this.#idOf(number));
-    const reader = new StateReader(block, ids);
+    const reader = new BlockReader(block, ids);
     const { state } = reader;
     const states = new Int32Array(stateCount * slotCount);
     for (let at = 0; at < states.length; at += slotCount) {
@@ -106,7 +106,7 @@ export class Exchange {
   }
 
   /** Yields the states that were added since the previous call. Within a partition, they keep their order. */
-  *finish(): Iterable<Found> {
+  *finish(): Iterable<PartitionBlock> {
     for (const [partition, writer] of this.#writers.entries())
       if (writer !== undefined && writer.stateCount > 0) yield { partition, block: writer.finish() };
   }

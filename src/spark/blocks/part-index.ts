@@ -2,7 +2,7 @@
 import { withRoomFor } from "../../engine/parts/words.ts";
 import { pieceEnds } from "./pieces.ts";
 import { SequenceSet } from "./sequence-set.ts";
-import type { Block } from "./state-block.ts";
+import type { StateBlock } from "./state-block.ts";
 
 export class PartIndex {
   /** A piece is its length in bytes, and then its bytes, padded with zeros to a word. */
@@ -40,7 +40,7 @@ export class PartIndex {
   }
 
   /** Returns the number of each part of a block. A new part is added if `adds`, and else gets -1. */
-  numbersOf({ pieces, parts }: Block, adds: boolean): Int32Array {
+  numbersOf({ pieces, parts }: StateBlock, adds: boolean): Int32Array {
     const pieceNumbers: number[] = [];
     for (let at = 0; at < pieces.length;) {
       const length = pieces[at++];

@@ -4,19 +4,19 @@
  *
  * Parts are compared by their pieces, so the cuts belong to the stored format.
  */
-import { Cursor } from "../../engine/parts/reader.ts";
+import { ByteCursor } from "../../engine/parts/reader.ts";
 import { TAG } from "../../spec/values/tags.ts";
 
 /** Returns the offset at which each piece ends. */
 export function pieceEnds(bytes: Uint8Array): number[] {
   const ends: number[] = [];
-  skipValue(new Cursor(bytes), ends);
+  skipValue(new ByteCursor(bytes), ends);
   ends.push(bytes.length);
   return ends;
 }
 
 /** Adds the offset of each member of the value to `starts`. */
-function skipValue(from: Cursor, starts: number[] | null): void {
+function skipValue(from: ByteCursor, starts: number[] | null): void {
   const tag = from.bytes[from.at++];
   if (tag <= TAG.undefined) return;
   if (tag === TAG.double) return from.skip(8);

@@ -19,7 +19,7 @@ const HEADER_WORDS = 9;
 
 export const MASK_SLOTS = 16;
 
-export interface Block<Numbers = Uint16Array | Int32Array> {
+export interface StateBlock<Numbers = Uint16Array | Int32Array> {
   readonly stateCount: number;
   readonly slotCount: number;
   readonly pieces: Numbers;
@@ -27,7 +27,13 @@ export interface Block<Numbers = Uint16Array | Int32Array> {
   readonly states: Numbers;
 }
 
-export function encodeBlock({ stateCount, slotCount, pieces, parts, states }: Block<Int32Array>): Uint8Array {
+export function encodeBlock({
+  stateCount,
+  slotCount,
+  pieces,
+  parts,
+  states,
+}: StateBlock<Int32Array>): Uint8Array {
   const sections = [pieces, parts, states].map((numbers) => ({ numbers, width: widthFor(numbers) }));
   const size = sections.reduce((sum, { numbers, width }) => sum + padded(numbers.length * width), 0);
   const bytes = new Uint8Array(4 * HEADER_WORDS + size);
@@ -38,7 +44,7 @@ export function encodeBlock({ stateCount, slotCount, pieces, parts, states }: Bl
 }
 
 /** The result may share its memory with `given`. */
-export function decodeBlock(given: Uint8Array): Block {
+export function decodeBlock(given: Uint8Array): StateBlock {
   const bytes = given.byteOffset % 4 === 0 ? given : new Uint8Array(given);
   const [stateCount, marker, slotCount] = new Int32Array(bytes.buffer, bytes.byteOffset, SECTIONS_AT);
   if (marker !== MARKER) throw new Error("Spark delivered state data of an unknown format");

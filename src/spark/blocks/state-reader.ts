@@ -1,19 +1,19 @@
 /** Reads the states of a block one after the other; see state-block.ts. */
 import { avalanche } from "../../engine/parts/words.ts";
-import { type Block, MASK_SLOTS } from "./state-block.ts";
+import { MASK_SLOTS, type StateBlock } from "./state-block.ts";
 
-export class StateReader {
+export class BlockReader {
   /** The state that `next` read last. */
   readonly state: Int32Array;
   /** A weighted sum of the ids in `state`. Only the changed slots are needed to update it. */
   #sum = 0;
   readonly #weights: Int32Array;
-  readonly #changes: Block["states"];
+  readonly #changes: StateBlock["states"];
   readonly #ids: Int32Array;
   #at = 0;
 
   /** `ids` has the caller's id for each part of the block. */
-  constructor({ slotCount, states }: Block, ids: Int32Array) {
+  constructor({ slotCount, states }: StateBlock, ids: Int32Array) {
     this.state = new Int32Array(slotCount);
     this.#weights = this.state.map((_, slot) => avalanche(slot + 1) | 1);
     this.#changes = states;

@@ -6,7 +6,7 @@
 import { EXIT, oneLine, UserError } from "../../base/errors.ts";
 import { lossInWords } from "../../report/text/spark-text.ts";
 import type { LostExecutor } from "../../search/result.ts";
-import type { Driver, Notify } from "./executors.ts";
+import type { Notify, SparkRequester } from "./executors.ts";
 
 export interface ListedExecutor {
   readonly id: string;
@@ -26,14 +26,14 @@ const RELEASED = "Executor killed by driver.";
 
 export class ExecutorWatch {
   readonly lost: LostExecutor[] = [];
-  readonly #driver: Driver;
+  readonly #driver: SparkRequester;
   readonly #url: string;
   readonly #notify: Notify;
   /** The ids of the executors that ran during a test of the storage. */
   readonly #tested = new Set<string>();
   readonly #removed = new Set<string>();
 
-  constructor(driver: Driver, url: string, notify: Notify) {
+  constructor(driver: SparkRequester, url: string, notify: Notify) {
     this.#driver = driver;
     this.#url = url;
     this.#notify = notify;

@@ -1,9 +1,9 @@
 /** Waits for Spark's executors. They register one by one after the driver has started, or only when tasks wait. */
 import { setTimeout } from "node:timers/promises";
-import { isDynamic, isLocal, type Settings } from "./settings.ts";
+import { isDynamic, isLocal, type SparkSettings } from "./settings.ts";
 
 /** Sends requests to driver.py. */
-export interface Driver {
+export interface SparkRequester {
   ask<Head>(request: object): Promise<{ readonly head: Head }>;
 }
 
@@ -28,15 +28,15 @@ const HINT =
   "waiting for Spark to start an executor; the cluster may be busy, or no machine may have room for spark.executor.memory and spark.executor.cores";
 
 export class Executors {
-  readonly settings: Settings;
-  readonly #driver: Driver;
+  readonly settings: SparkSettings;
+  readonly #driver: SparkRequester;
   readonly #notify: Notify;
   readonly #sleep: (ms: number) => Promise<void>;
   #tasksPeak = 0;
 
   constructor(
-    driver: Driver,
-    settings: Settings,
+    driver: SparkRequester,
+    settings: SparkSettings,
     notify: Notify,
     sleep: (ms: number) => Promise<void> = setTimeout,
   ) {

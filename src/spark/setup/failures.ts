@@ -1,5 +1,5 @@
 /** Reduces the logs and tracebacks of Spark to one line with the cause of a failure. */
-import type { Settings } from "./settings.ts";
+import type { SparkSettings } from "./settings.ts";
 
 /** A pattern in Spark's text, and a message for the user. `$1` and `$2` in the message stand for the pattern's groups. */
 type KnownCause = readonly [pattern: RegExp, message: string];
@@ -99,7 +99,7 @@ export function whyFailed(error: string, log: string): string {
  * setting a hard limit on Python's address space, which Node.js inherits. dscheck does not override the setting, since
  * that would also shrink the executor's container.
  */
-export function addressLimitMessage(failure: string, settings: Settings): string | null {
+export function addressLimitMessage(failure: string, settings: SparkSettings): string | null {
   const limit = settings["spark.executor.pyspark.memory"] ?? "0";
   if (Number.parseInt(limit, 10) === 0 || !LACK_OF_SPACE.test(failure)) return null;
   const [symptom] = failure.replace(/^Spark: (?:RuntimeError: )?/, "").split(";");

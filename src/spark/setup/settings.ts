@@ -15,7 +15,7 @@ export const SETTING_NAMES = [
 
 type SettingName = (typeof SETTING_NAMES)[number];
 
-export type Settings = Readonly<Partial<Record<SettingName, string>>>;
+export type SparkSettings = Readonly<Partial<Record<SettingName, string>>>;
 
 /** A number of concurrent tasks, and the setting that gives it. */
 export interface ConfiguredTasks {
@@ -27,22 +27,22 @@ export interface ConfiguredTasks {
 const PLAUSIBLE_TASKS_MAX = 4096;
 
 /** Returns whether tasks run in the driver's own process. Spark then ignores the settings of executors. */
-export function isLocal(settings: Settings): boolean {
+export function isLocal(settings: SparkSettings): boolean {
   return /^local(?:\[|$)/.test(settings["spark.master"] ?? "");
 }
 
 /** Returns whether Spark starts executors only when tasks wait for them. */
-export function isDynamic(settings: Settings): boolean {
+export function isDynamic(settings: SparkSettings): boolean {
   return settings["spark.dynamicAllocation.enabled"]?.trim().toLowerCase() === "true";
 }
 
 /** Returns the number of partitions that the site gives to all jobs, or null. */
-export function configuredPartitions(settings: Settings): number | null {
+export function configuredPartitions(settings: SparkSettings): number | null {
   return countOf(settings, "spark.default.parallelism");
 }
 
 /** Returns how many tasks run at a time once all executors have started, or null if the settings leave that open. */
-export function configuredTasks(settings: Settings): ConfiguredTasks | null {
+export function configuredTasks(settings: SparkSettings): ConfiguredTasks | null {
   if (isLocal(settings)) return null;
   if (hasContainers(settings) && !isDynamic(settings))
     return tasksOfExecutors(settings, "spark.executor.instances");
@@ -55,11 +55,11 @@ export function configuredTasks(settings: Settings): ConfiguredTasks | null {
 }
 
 /** YARN and Kubernetes ignore spark.cores.max. Spark standalone ignores spark.executor.instances. */
-function hasContainers(settings: Settings): boolean {
+function hasContainers(settings: SparkSettings): boolean {
   return /^(?:yarn|k8s)/.test(settings["spark.master"] ?? "");
 }
 
-function tasksOfExecutors(settings: Settings, setting: SettingName): ConfiguredTasks | null {
+function tasksOfExecutors(settings: SparkSettings, setting: SettingName): ConfiguredTasks | null {
   const executors = countOf(settings, setting);
   // By default a container has one core, and a standalone executor has all cores of its machine.
   const cores = countOf(settings, "spark.executor.cores") ?? (hasContainers(settings) ? 1 : null);
@@ -67,16 +67,16 @@ function tasksOfExecutors(settings: Settings, setting: SettingName): ConfiguredT
   return { tasks: executors * tasksOn(cores, settings), setting };
 }
 
-function tasksOfCores(settings: Settings): ConfiguredTasks | null {
+function tasksOfCores(settings: SparkSettings): ConfiguredTasks | null {
   const cores = countOf(settings, "spark.cores.max");
   return cores === null ? null : { tasks: tasksOn(cores, settings), setting: "spark.cores.max" };
 }
 
-function tasksOn(cores: number, settings: Settings): number {
+function tasksOn(cores: number, settings: SparkSettings): number {
   return Math.max(1, Math.floor(cores / (countOf(settings, "spark.task.cpus") ?? 1)));
 }
 
-function countOf(settings: Settings, name: SettingName): number | null {
+function countOf(settings: SparkSettings, name: SettingName): number | null {
   const count = Number(settings[name]);
   return Number.isInteger(count) && count > 0 ? count : null;
 }

@@ -11,12 +11,12 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
 import { wrongOption } from "../../base/errors.ts";
-import { type Holder, isGone, thisProcess } from "../../base/os/lock-holder.ts";
-import type { Driver, Notify } from "./executors.ts";
+import { isGone, type LockHolder, thisProcess } from "../../base/os/lock-holder.ts";
+import type { Notify, SparkRequester } from "./executors.ts";
 
-export interface Claim {
+export interface LockRecord {
   readonly name: string;
-  readonly holder: Holder;
+  readonly holder: LockHolder;
   /** The id of the holder's Spark application. */
   readonly application: string;
   /** The time of the last renewal, by the clock of the storage. */
@@ -27,13 +27,13 @@ const SILENT_MS_MAX = 60_000;
 const POLL_MS = 1000;
 
 export class StorageLock {
-  readonly #driver: Driver;
+  readonly #driver: SparkRequester;
   readonly #url: string;
   readonly #notify: Notify;
   readonly #sleep: (ms: number) => Promise<void>;
 
   constructor(
-    driver: Driver,
+    driver: SparkRequester,
     url: string,
     notify: Notify,
     sleep: (ms: number) => Promise<void> = setTimeout,
@@ -68,7 +68,7 @@ export class StorageLock {
     }
   }
 
-  async #untilAbandoned(claim: Claim, nowMs: number): Promise<void> {
+  async #untilAbandoned(claim: LockRecord, nowMs: number): Promise<void> {
     const { name, holder, application, renewedMs } = claim;
     const waitMs = SILENT_MS_MAX - Math.max(0, nowMs - renewedMs);
     if (waitMs <= 0 || isGone(holder) === true) return;
@@ -85,8 +85,8 @@ export class StorageLock {
     }
   }
 
-  async #claims(): Promise<readonly Claim[]> {
-    const { claims } = (await this.#driver.ask<{ claims: Claim[] }>({ do: "list-claims" })).head;
+  async #claims(): Promise<readonly LockRecord[]> {
+    const { claims } = (await this.#driver.ask<{ claims: LockRecord[] }>({ do: "list-claims" })).head;
     // The folder may have a file of the user, which must not be removed as an abandoned claim.
     return claims.filter(({ holder }) => holder !== undefined);
   }

@@ -34,7 +34,7 @@ export interface AppliedFault {
   readonly spares?: readonly { readonly name: string; readonly because: string }[];
 }
 
-export type FaultScope = Omit<AppliedFault, "name" | "limit" | "unlimited">;
+export type FaultTargets = Omit<AppliedFault, "name" | "limit" | "unlimited">;
 
 export function amountOf({
   kind: { name },

@@ -9,7 +9,7 @@ import type { StateVariable } from "../state/state-variable.ts";
 import type { Budget, Cell, PerNode } from "../state/variables.ts";
 import type { Id, IdSet } from "../values/ids.ts";
 import type { Value } from "../values/value.ts";
-import { type AppliedFault, amountOf, type FaultScope } from "./applied.ts";
+import { type AppliedFault, amountOf, type FaultTargets } from "./applied.ts";
 import type { Supposition } from "./supposition.ts";
 
 /** A per-node or per-pair variable. The value for a pair belongs to the first node of the pair. */
@@ -96,7 +96,7 @@ export class Environment {
   }
 
   /** Adds the scope of the fault with this budget to `applied`. @internal */
-  noteScope(budget: Budget, scope: FaultScope): void {
+  noteScope(budget: Budget, scope: FaultTargets): void {
     this.applied.push({ ...amountOf(budget), ...scope });
   }
 

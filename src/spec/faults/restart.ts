@@ -15,7 +15,7 @@ import type { State } from "../state/state.ts";
 import type { StateVariable } from "../state/state-variable.ts";
 import type { Budget, PerNode } from "../state/variables.ts";
 import { type Id, type IdSet, membersOf } from "../values/ids.ts";
-import { type FaultScope, namesOf } from "./applied.ts";
+import { type FaultTargets, namesOf } from "./applied.ts";
 import type { DeclaringMethods } from "./declares.ts";
 import type { Environment } from "./environment.ts";
 
@@ -148,7 +148,7 @@ function channelsOf({ context: { nodes, networks } }: Environment): readonly Sta
   return networks.filter(({ role, owners }) => role === "channel" && owners.includes(nodes));
 }
 
-export function scopeOfRestart(environment: Environment, name: RestartName): FaultScope {
+export function scopeOfRestart(environment: Environment, name: RestartName): FaultTargets {
   const { nodes, variables, clocks, storedElsewhere } = environment.context;
   const kinds = variables.map(({ kind }) => kind);
   const spares = storedElsewhere.map((variable) => ({

@@ -1,5 +1,5 @@
 /** The guessed structure of a TLA+ spec. It steers walks and the display of traces, and never affects a verdict. */
-import type { Shown } from "../model/formulas.ts";
+import type { ItfValue } from "../model/formulas.ts";
 
 /** The value of `--message-fields` that switches the recognition of messages off. */
 export const NO_MESSAGE_FIELDS = "none";
@@ -27,7 +27,7 @@ export interface GuessedMessage {
   readonly network: string;
   readonly from: string | null;
   readonly to: string;
-  readonly message: Shown;
+  readonly message: ItfValue;
   /** Set for a received message that is still in the network. */
   readonly stays?: true;
 }

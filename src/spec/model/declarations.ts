@@ -28,7 +28,7 @@ import type {
 } from "./definitions.ts";
 import type { FrontEnd } from "./front-end.ts";
 import type { DriverHooks } from "./implementation.ts";
-import type { Answers } from "./lookahead.ts";
+import type { LookaheadAnswers } from "./lookahead.ts";
 
 /** Bookkeeping that is needed only while a model is declared. */
 class Building {
@@ -151,7 +151,7 @@ export class Declarations {
   readonly naming: OwnNames = new OwnNames((key) => this.lookahead("isTaken", key));
 
   /** Answers questions such as `m.hasProperty()` from the declarations so far. @internal */
-  readonly declared: Answers = (question, name) => {
+  readonly declared: LookaheadAnswers = (question, name) => {
     switch (question) {
       case "hasProperty":
         return this.properties.some(
@@ -175,7 +175,7 @@ export class Declarations {
   };
 
   /** Answers these questions as the finished model would (lookahead.ts). @internal */
-  lookahead: Answers = this.declared;
+  lookahead: LookaheadAnswers = this.declared;
 
   /** Returns the selected and required properties, and those that a shortcut rests on. Only its name selects a warning. @internal */
   checkedProperties(selected: PropertySelection): readonly PropertyDefinition[] {

@@ -2,14 +2,15 @@
 import type { StateView } from "../state/state.ts";
 
 /** A value in ITF's encoding. */
-export type Shown = null | boolean | number | string | readonly Shown[] | { readonly [field: string]: Shown };
+export type ItfValue =
+  null | boolean | number | string | readonly ItfValue[] | { readonly [field: string]: ItfValue };
 
 /** The printed form of an action or property with its arguments. */
-export interface Call {
+export interface PrintedCall {
   readonly name: string;
   /** `(n1, "ack")`, or empty. */
   readonly text: string;
-  readonly arguments: Readonly<Record<string, Shown>>;
+  readonly arguments: Readonly<Record<string, ItfValue>>;
 }
 
 export type StepTest = (before: StateView, after: StateView) => boolean;

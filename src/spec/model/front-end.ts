@@ -7,8 +7,8 @@ import type { GuessedMessages, Guesses } from "../front-end/guesses.ts";
 import type { PlainSteps } from "../front-end/plain-steps.ts";
 import type { PropertySelection } from "../selection.ts";
 import type { StateView } from "../state/state.ts";
-import type { Shown } from "./formulas.ts";
-import type { OfRun, Use } from "./ordered.ts";
+import type { ItfValue } from "./formulas.ts";
+import type { OfRun, OperatorUse } from "./ordered.ts";
 
 export type * from "./formulas.ts";
 
@@ -27,11 +27,14 @@ export interface FrontEnd {
     readonly members: readonly string[];
   }[];
   /** Returns the values of the spec's own variables. */
-  readonly stateOf: (partAt: (slot: number) => unknown) => Readonly<Record<string, Shown>>;
+  readonly stateOf: (partAt: (slot: number) => unknown) => Readonly<Record<string, ItfValue>>;
   /** Returns the printed name and value of a slot; null if the slot belongs to no variable of the spec. */
-  readonly partOf: (partAt: (slot: number) => unknown, slot: number) => { what: string; value: Shown } | null;
+  readonly partOf: (
+    partAt: (slot: number) => unknown,
+    slot: number,
+  ) => { what: string; value: ItfValue } | null;
   /** Compiles a user's expression about states. Throws a SpecError. */
-  readonly expression: (text: string) => (state: StateView) => Shown;
+  readonly expression: (text: string) => (state: StateView) => ItfValue;
   readonly checksDeadlock: boolean;
   /** Whether the initial predicate or the next-state action has an assertion. */
   readonly hasAssertions: boolean;
@@ -40,18 +43,18 @@ export interface FrontEnd {
   /** The location of a SYMMETRY that is unusable because it lacks some permutations. Otherwise null. */
   readonly partialSymmetry: SourceLocation | null;
   /** Tries to prove SYMMETRY from the text, for the selected properties. Returns an obstacle, or null if none exists. */
-  readonly findAsymmetry: (selected: PropertySelection) => Use | null;
+  readonly findAsymmetry: (selected: PropertySelection) => OperatorUse | null;
   /** The first operator that reads a data file, or null. */
-  readonly fileRead: Use | null;
+  readonly fileRead: OperatorUse | null;
   /** Where the spec asks for the checker's mode, or null. The answer is "breadth-first", so simulation is refused. */
   readonly modeAskedAt: SourceLocation | null;
   /** Null if no formula draws at random. */
   readonly seed: number | null;
   /** Caveats for the report. Each names an operator, such as a random choice, whose values are not all explored. */
   readonly uncovered: readonly string[];
-  readonly view: View | null;
+  readonly view: TlaView | null;
   /** Likely mistakes, and the parts of the configuration that have no effect on a check. */
-  readonly unused: readonly Remark[];
+  readonly unused: readonly FrontEndRemark[];
   readonly slips: Slips;
   readonly run: OfRun;
   readonly encoding: Encoding;
@@ -63,7 +66,7 @@ export interface FrontEnd {
   readonly plainSteps: (selected: readonly string[]) => PlainSteps;
 }
 
-/** A part of a formula, as a report names it. */
+/** A part of a TLA+ formula. */
 export interface Subformula {
   readonly text: string;
   readonly location: SourceLocation;
@@ -109,10 +112,10 @@ export interface Slips {
   readonly count: number;
   /** Makes this thread's evaluations set a flag in `flags` for each mistake they detect. Workers share the array. */
   noteIn(flags: Int32Array): void;
-  remarksOf(flags: Int32Array): readonly Remark[];
+  remarksOf(flags: Int32Array): readonly FrontEndRemark[];
 }
 
-export interface Remark {
+export interface FrontEndRemark {
   readonly name: string;
   readonly message: string;
   readonly location: SourceLocation | null;
@@ -121,7 +124,7 @@ export interface Remark {
 }
 
 /** A VIEW of TLA+. Of several states with equal views, the search may expand only one. */
-export interface View {
+export interface TlaView {
   readonly name: string;
   readonly location: SourceLocation;
   /** Why the view may hide a violation; null if it cannot. */
@@ -147,13 +150,13 @@ export interface ViewItem {
 }
 
 /** Returns the view that a search applies, or null. */
-export function appliedView(frontEnd: FrontEnd | null, isTrusted = false): View | null {
+export function appliedView(frontEnd: FrontEnd | null, isTrusted = false): TlaView | null {
   const view = frontEnd?.view ?? null;
   return view !== null && (view.doubt === null || view.isCounted || isTrusted) ? view : null;
 }
 
 /** Returns the VIEW that the search uses. If a slot holds the state's BFS level, the result also hides that slot. */
-export function searchedView(frontEnd: FrontEnd | null, isTrusted = false): View | null {
+export function searchedView(frontEnd: FrontEnd | null, isTrusted = false): TlaView | null {
   const view = appliedView(frontEnd, isTrusted);
   const level = frontEnd?.run.level ?? null;
   if (level === null || view?.hidden === null) return view;

@@ -4,21 +4,21 @@
  */
 import { SpecError } from "../errors.ts";
 
-export type Question = "hasProperty" | "hasFault" | "hasFaultAction" | "isSeen" | "isTaken";
-export type Answers = (question: Question, name: string) => boolean;
+export type LookaheadQuestion = "hasProperty" | "hasFault" | "hasFaultAction" | "isSeen" | "isTaken";
+export type LookaheadAnswers = (question: LookaheadQuestion, name: string) => boolean;
 
 /** How often a model may be declared again. A corrected answer can make the spec ask a new question, and so on. */
 const PASSES_MAX = 8;
 
 /** Calls `declare` repeatedly, until its result confirms every answer that it was given. */
-export function declareWithLookahead<T extends { readonly declared: Answers }>(
-  guesses: Answers,
-  declare: (answers: Answers) => T,
+export function declareWithLookahead<T extends { readonly declared: LookaheadAnswers }>(
+  guesses: LookaheadAnswers,
+  declare: (answers: LookaheadAnswers) => T,
 ): T {
   let answers = guesses;
   for (let pass = 1; ; pass++) {
     const given = answers;
-    const asked: (readonly [Question, string])[] = [];
+    const asked: (readonly [LookaheadQuestion, string])[] = [];
     const model = declare((question, name) => {
       asked.push([question, name]);
       return given(question, name);

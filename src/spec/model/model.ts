@@ -52,7 +52,7 @@ import * as variables from "./declare-variables.ts";
 import { checkDeclaration } from "./declared.ts";
 import type { Strength } from "./definitions.ts";
 import { addImplementation, type Implementation, type ImplementationOptions } from "./implementation.ts";
-import type { Question } from "./lookahead.ts";
+import type { LookaheadQuestion } from "./lookahead.ts";
 import type {
   ActionOptions,
   AnyNetwork,
@@ -458,7 +458,7 @@ export class Model extends PropertyMethods {
     this.finals.push({ name, test, location: callSite() });
   }
 
-  #ask(question: Question, name: string): boolean {
+  #ask(question: LookaheadQuestion, name: string): boolean {
     if (this.building.isSealed)
       throw new SpecError(`m.${question}() cannot be called during the search; call it in model(m, p)`);
     if (typeof name !== "string") throw new SpecError(`m.${question}() takes a string, got ${typeof name}`);

@@ -5,12 +5,12 @@ import type { SourceLocation } from "../call-site.ts";
 import type { OrderSite } from "../errors.ts";
 import { Scoped } from "../scoped.ts";
 import type { PropertyDefinition } from "./definitions.ts";
-import type { Call, GraphLasso, Shown } from "./formulas.ts";
+import type { GraphLasso, ItfValue, PrintedCall } from "./formulas.ts";
 
-export type ShownState = Readonly<Record<string, Shown>>;
+export type ItfVariables = Readonly<Record<string, ItfValue>>;
 
 /** The statistics of TLCGet. */
-export interface Counts {
+export interface TlcStatistics {
   generated: number;
   distinct: number;
   queue: number;
@@ -21,19 +21,19 @@ export interface Counts {
   traces?: number;
 }
 
-export interface Use {
+export interface OperatorUse {
   readonly name: string;
   readonly location: SourceLocation;
 }
 
 export interface OfRun {
   /** The first construct that needs the ordered search: one worker, no cache, and the order of TLC. */
-  readonly order: Use | null;
+  readonly order: OperatorUse | null;
   /**
    * Where the spec first reads a state's BFS level; null if it never does. The level is stored in slot `at`. That slot
    * is ignored when states are compared.
    */
-  readonly level: (Use & { readonly at: number }) | null;
+  readonly level: (OperatorUse & { readonly at: number }) | null;
   search(options: OrderedOptions): OrderedResult;
   /** Begins the walks of one worker of `dscheck tlc -simulate`. See src/tla/tlc-walks. */
   walker(options: WalkOptions): Walking;
@@ -43,9 +43,9 @@ export interface OfRun {
     properties: readonly PropertyDefinition[],
   ): OrderedFinding | null;
   /** Evaluates a POSTCONDITION, or tests that a _POSSIBLE was satisfied. Returns null if it holds. */
-  conclude(property: PropertyDefinition, counts: Counts): FailedCondition | null;
+  conclude(property: PropertyDefinition, counts: TlcStatistics): FailedCondition | null;
   /** Returns the value of the ALIAS for each state of a trace; an empty list if there is no ALIAS. */
-  aliases(states: readonly (readonly unknown[])[]): readonly ShownState[];
+  aliases(states: readonly (readonly unknown[])[]): readonly ItfVariables[];
 }
 
 export interface Dump {
@@ -54,10 +54,10 @@ export interface Dump {
   readonly dot: readonly string[] | null;
 }
 
-export type Write = (text?: string) => void;
+export type WriteText = (text?: string) => void;
 
 export interface OrderedOptions {
-  readonly dump?: (Dump & { readonly open: (file: string) => Write }) | undefined;
+  readonly dump?: (Dump & { readonly open: (file: string) => WriteText }) | undefined;
   readonly isDepthFirst: boolean;
   readonly properties: readonly PropertyDefinition[];
   readonly deadlock: boolean;
@@ -67,11 +67,11 @@ export interface OrderedOptions {
   readonly symmetry: boolean | "trusted";
   readonly sample: { readonly width: number; readonly seed: number } | null;
   /** Called before a state at `depth` is expanded. While temporal properties are decided, `depth` is null. */
-  readonly mustStop: (counts: Counts, depth: number | null) => boolean;
+  readonly mustStop: (counts: TlcStatistics, depth: number | null) => boolean;
 }
 
 export interface OrderedResult {
-  readonly counts: Counts;
+  readonly counts: TlcStatistics;
   /** Distinct states by depth. */
   readonly levels: number[];
   readonly actions: Record<string, { enabled: number; generated: number }>;
@@ -108,10 +108,10 @@ export interface OrderedFinding {
   readonly location: SourceLocation | null;
   readonly ending?: Pick<GraphLasso, "loopTo" | "fair">;
   readonly steps: readonly {
-    readonly call: Call | null;
+    readonly call: PrintedCall | null;
     readonly location: SourceLocation | null;
-    readonly state: ShownState;
-    readonly alias?: ShownState;
+    readonly state: ItfVariables;
+    readonly alias?: ItfVariables;
   }[];
 }
 
@@ -162,7 +162,7 @@ export interface Team {
 export interface WalkOptions extends Pick<OrderedOptions, "properties" | "deadlock" | "keepGoing"> {
   readonly walks: Walks;
   readonly team: Team;
-  readonly open: (file: string) => Write;
+  readonly open: (file: string) => WriteText;
 }
 
 /** One worker's results, as plain data for another thread. TLA+ values are given by their codes. */

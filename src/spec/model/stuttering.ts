@@ -10,11 +10,11 @@ import { note } from "../notes.ts";
 import {
   askingTree,
   methodCallOf,
-  type Node,
   nodesOf,
   partsOf,
   readsArguments,
   resultsOf,
+  type SyntaxNode,
   usesOf,
 } from "../syntax-tree.ts";
 import type { ActionDefinition, PropertyDefinition, StutteringRule } from "./definitions.ts";
@@ -48,7 +48,7 @@ export const onlyReads: (run: ActionDefinition["run"]) => boolean = askingTree((
 });
 
 /** Returns the parts of a returned expression whose values may become the action's outcomes. */
-function outcomesOf(result: Node): Node[] {
+function outcomesOf(result: SyntaxNode): SyntaxNode[] {
   switch (result.type) {
     case "ConditionalExpression":
       return [result.consequent, result.alternate].flatMap(outcomesOf);

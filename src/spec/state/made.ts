@@ -9,13 +9,13 @@ export interface Operation {
   readonly operand: unknown;
 }
 
-export interface Made {
+export interface OperationList {
   readonly operation: Operation;
-  readonly before: Made | null;
+  readonly before: OperationList | null;
 }
 
 /** Returns the operations in the order in which the action made them. */
-export function operationsUpTo(last: Made | null): Operation[] {
+export function operationsUpTo(last: OperationList | null): Operation[] {
   const operations: Operation[] = [];
   for (let change = last; change !== null; change = change.before) operations.push(change.operation);
   return operations.reverse();

@@ -64,7 +64,7 @@ const NOTING: ProxyHandler<unknown[]> = {
 };
 
 /** The source of the items: a scalarset, a collection derived from a scalarset, or ordered ids. */
-export type Origin = "declared" | "made" | "ordered";
+export type ItemOrigin = "declared" | "made" | "ordered";
 
 /** The content of an array: a set of ids, a set of ids that `subsets` made, or any items. */
 type Content = "ids" | "subset" | "items";
@@ -90,7 +90,7 @@ function behind<T>(all: Unordered<T>): Unordered<T> {
  * replaces a default.
  */
 export class Unordered<T> extends Array<T> {
-  readonly #origin: Origin;
+  readonly #origin: ItemOrigin;
   readonly #content: Content;
   /** The items as a plain array if they are frozen, otherwise null. */
   #plain: readonly T[] | null = null;
@@ -101,7 +101,7 @@ export class Unordered<T> extends Array<T> {
   }
 
   /** @internal */
-  constructor(items: Iterable<T>, origin: Origin = "made", content: Content = "items") {
+  constructor(items: Iterable<T>, origin: ItemOrigin = "made", content: Content = "items") {
     super();
     this.#origin = origin;
     this.#content = content;

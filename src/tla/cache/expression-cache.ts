@@ -12,14 +12,14 @@ import { noteOrderRead, takeOrderRead } from "../../spec/values/order-reads.ts";
 import { type Frame, Thunk } from "../compile/frame.ts";
 import { NoValue } from "../errors.ts";
 import type { Variable } from "../terms/term.ts";
-import { Lazy, type Result } from "../values/lazy.ts";
+import { Lazy, type LazyValue } from "../values/lazy.ts";
 import { missCount } from "../values/misses.ts";
 import { isTolerant } from "../values/order.ts";
-import type { Value } from "../values/value.ts";
+import type { TlaValue } from "../values/value.ts";
 import { addWork } from "../values/work.ts";
 import { keyOf } from "./keys.ts";
 import { type Argument, Recording, read } from "./recording.ts";
-import { Tree } from "./tree.ts";
+import { ResultTree } from "./tree.ts";
 
 /** All caches of a spec are emptied when they hold this many words together, which is 64 MiB. */
 const WORDS_MAX = 2 ** 23;
@@ -47,13 +47,13 @@ export class Caches {
   /** The number of look-ups in progress. */
   depth = 0;
   #words = 0;
-  readonly #filled = new Set<Map<number, Tree>>();
+  readonly #filled = new Set<Map<number, ResultTree>>();
 
   constructor(variables: readonly Variable[]) {
     this.variables = variables;
   }
 
-  noteGrowth(trees: Map<number, Tree>, words: number): void {
+  noteGrowth(trees: Map<number, ResultTree>, words: number): void {
     this.#filled.add(trees);
     this.#words += words;
     if (this.#words < WORDS_MAX) return;
@@ -73,7 +73,7 @@ export class ExpressionCache {
   /** The work that the cache may still waste before it pauses. */
   #credit = FIRST_CREDIT;
   /** By `treeNumber`. */
-  readonly #trees = new Map<number, Tree>();
+  readonly #trees = new Map<number, ResultTree>();
   readonly #all: Caches;
   readonly #code: CachedCode;
 
@@ -83,7 +83,7 @@ export class ExpressionCache {
   }
 
   /** Returns the expression's value, or null if the caller must evaluate it. */
-  get(frame: Frame, args: readonly Argument[]): Result | null {
+  get(frame: Frame, args: readonly Argument[]): LazyValue | null {
     const all = this.#all;
     this.pause = 0;
     if (!frame.isCaching || all.depth === DEPTH_MAX || isTolerant.value) return null;
@@ -98,7 +98,7 @@ export class ExpressionCache {
     }
   }
 
-  #find(number: number, frame: Frame, args: readonly Argument[]): Value | null {
+  #find(number: number, frame: Frame, args: readonly Argument[]): TlaValue | null {
     let node = this.#trees.get(number) ?? null;
     let cost = LOOK_UP_COST;
     try {
@@ -117,7 +117,7 @@ export class ExpressionCache {
     return node.result;
   }
 
-  #record(number: number, frame: Frame, args: readonly Argument[]): Result {
+  #record(number: number, frame: Frame, args: readonly Argument[]): LazyValue {
     const recording = new Recording(frame, args);
     const missesBefore = missCount;
     const wasOrderRead = takeOrderRead();
@@ -133,14 +133,14 @@ export class ExpressionCache {
     }
   }
 
-  readonly #run = (frame: Frame, args: Argument[]): Result => {
+  readonly #run = (frame: Frame, args: Argument[]): LazyValue => {
     // Let this call pass the test at the start of the code.
     this.pause++;
-    return this.#code.run(frame, ...args) as Result;
+    return this.#code.run(frame, ...args) as LazyValue;
   };
 
-  #store(number: number, recording: Recording, result: Value): void {
-    if (!this.#trees.has(number)) this.#trees.set(number, new Tree(number));
+  #store(number: number, recording: Recording, result: TlaValue): void {
+    if (!this.#trees.has(number)) this.#trees.set(number, new ResultTree(number));
     const words = this.#trees.get(number)!.add(recording, result);
     this.#credit -= Math.floor(words / STORED_WORDS_PER_COST);
     this.#all.noteGrowth(this.#trees, words);

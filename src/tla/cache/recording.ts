@@ -4,36 +4,36 @@
  * Frames, thunks and proxies keep what they have read, which would hide a read from the recording. So the expression
  * gets new ones. They forward to the caller's, which therefore see the same first reads as without a recording.
  */
-import { Frame, type Memoized, Thunk, type Watcher } from "../compile/frame.ts";
+import { Frame, type PartWatcher, type StateDefinitionCode, Thunk } from "../compile/frame.ts";
 import type { Variable } from "../terms/term.ts";
-import { Lazy, type Result } from "../values/lazy.ts";
-import type { Value } from "../values/value.ts";
+import { Lazy, type LazyValue } from "../values/lazy.ts";
+import type { TlaValue } from "../values/value.ts";
 import { workSince } from "../values/work.ts";
-import { type Key, keyOf } from "./keys.ts";
+import { type InputKey, keyOf } from "./keys.ts";
 
-export type Argument = Result | Thunk;
+export type Argument = LazyValue | Thunk;
 
 /** A variable, a definition without parameters, the number of a part, or `~n` for the argument at position n. */
-export type Input = Variable | Memoized | number;
+export type Input = Variable | StateDefinitionCode | number;
 
-export function read(input: Input, frame: Frame, args: readonly Argument[]): Result {
+export function read(input: Input, frame: Frame, args: readonly Argument[]): LazyValue {
   if (typeof input !== "number") return "run" in input ? frame.memoized(input) : frame.get(input);
   if (input >= 0) return frame.parts!.read(input);
   const arg = args[~input];
   return arg instanceof Thunk ? arg.get(frame) : arg;
 }
 
-export class Recording implements Watcher {
+export class Recording implements PartWatcher {
   readonly inputs: Input[] = [];
   /** Parallel to `inputs`. */
-  readonly keys: Key[] = [];
+  readonly keys: InputKey[] = [];
   /** False if an input has no key, or if reading it threw an error, which the expression may have caught. */
   isComplete = true;
   /** The work of the expression, without the work of its inputs. */
   work = 0;
   readonly #frame: Frame;
   readonly #args: readonly Argument[];
-  readonly #enclosing: Watcher | null;
+  readonly #enclosing: PartWatcher | null;
   /** A lazy result may read further inputs after the recording has ended. */
   #hasEnded = false;
 
@@ -43,7 +43,7 @@ export class Recording implements Watcher {
     this.#enclosing = frame.parts?.watcher ?? null;
   }
 
-  evaluate(variables: readonly Variable[], run: (frame: Frame, args: Argument[]) => Result): Result {
+  evaluate(variables: readonly Variable[], run: (frame: Frame, args: Argument[]) => LazyValue): LazyValue {
     const frame = new Frame((index) => this.#take(variables[index]), 0, variables.length);
     frame.isObserved = this.#frame.isObserved;
     frame.isCaching = true;
@@ -63,7 +63,7 @@ export class Recording implements Watcher {
     }
   }
 
-  notePart(part: number, value: Value): void {
+  notePart(part: number, value: TlaValue): void {
     if (this.inputs.includes(part)) return;
     this.inputs.push(part);
     this.keys.push(value);
@@ -71,12 +71,12 @@ export class Recording implements Watcher {
   }
 
   /** Reads an input from the caller. Only its value is recorded, and not the parts that it is computed from. */
-  #take(input: Input): Result {
+  #take(input: Input): LazyValue {
     if (this.#hasEnded) return read(input, this.#frame, this.#args);
     const { parts } = this.#frame;
     const watcher = parts?.watcher ?? null;
     const start = workSince(0);
-    let key: Key | null = null;
+    let key: InputKey | null = null;
     this.#watchBy(this.#enclosing);
     try {
       const value = read(input, this.#frame, this.#args);
@@ -92,7 +92,7 @@ export class Recording implements Watcher {
     }
   }
 
-  #watchBy(watcher: Watcher | null): void {
+  #watchBy(watcher: PartWatcher | null): void {
     const { parts } = this.#frame;
     if (parts !== null) parts.watcher = watcher;
   }

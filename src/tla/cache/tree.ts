@@ -1,29 +1,29 @@
 /** A decision tree of results. An expression's next input depends on its earlier inputs, so there is no flat key. */
-import type { Value } from "../values/value.ts";
-import { digestOf, type Key, matches, wordsIn } from "./keys.ts";
+import type { TlaValue } from "../values/value.ts";
+import { digestOf, type InputKey, matches, wordsIn } from "./keys.ts";
 import type { Input, Recording } from "./recording.ts";
 
 const NODE_WORDS = 24;
 /** A larger key or result is not stored. */
 const VALUE_WORDS_MAX = 2 ** 13;
 
-export class Tree {
+export class ResultTree {
   /** The key that leads here from the parent. */
-  readonly key: Key;
+  readonly key: InputKey;
   /** The input to read next. Null in a leaf. */
   input: Input | null = null;
-  result: Value | null = null;
+  result: TlaValue | null = null;
   /** The work that `result` took. */
   work = 0;
-  #first: Tree | null = null;
+  #first: ResultTree | null = null;
   /** By digest. Of two children with one digest, the later one stays. */
-  #others: Map<Key, Tree> | null = null;
+  #others: Map<InputKey, ResultTree> | null = null;
 
-  constructor(key: Key) {
+  constructor(key: InputKey) {
     this.key = key;
   }
 
-  child(key: Key): Tree | null {
+  child(key: InputKey): ResultTree | null {
     const first = this.#first;
     if (first === null || first.key === key) return first;
     const other = this.#others?.get(digestOf(key));
@@ -32,8 +32,8 @@ export class Tree {
   }
 
   /** Stores a result under its inputs. Returns the estimated number of words by which the tree has grown. */
-  add({ inputs, keys, work }: Recording, result: Value): number {
-    let node: Tree = this;
+  add({ inputs, keys, work }: Recording, result: TlaValue): number {
+    let node: ResultTree = this;
     let words = 0;
     for (let at = 0; at < inputs.length; at++) {
       node.#ask(inputs[at]);
@@ -58,8 +58,8 @@ export class Tree {
     this.result = this.#first = this.#others = null;
   }
 
-  #grow(key: Key): Tree {
-    const child = new Tree(key);
+  #grow(key: InputKey): ResultTree {
+    const child = new ResultTree(key);
     if (this.#first === null) this.#first = child;
     else {
       this.#others ??= new Map();

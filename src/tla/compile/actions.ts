@@ -8,7 +8,8 @@
  * same. `return true` stops the enumeration. The parameter `then` holds the statements to run for each solution.
  */
 
-import { BeyondLimits, type Place } from "../errors.ts";
+import type { SourceLocation } from "../../spec/call-site.ts";
+import { BeyondLimits } from "../errors.ts";
 import { isRecursiveInText } from "../library/uses.ts";
 import { appliesItself, armsOf, isFunctionTerm, meant } from "../terms/forms.ts";
 import { capturedBy, factsOf, isFixed, isRecursive, LEVEL } from "../terms/level.ts";
@@ -25,7 +26,7 @@ import {
   type Variable,
 } from "../terms/term.ts";
 import { ExpressionWriter, NO_ARM } from "./expressions.ts";
-import type { Mode, Unit } from "./unit.ts";
+import type { CompilationUnit, EvaluationMode } from "./unit.ts";
 
 // Two refusals. If an unassigned variable is read, `assigning` (runtime.ts) appends one of them to the error message.
 // BY_ARGUMENT is needed because the arguments of a recursive action are evaluated as values, so they cannot assign.
@@ -39,7 +40,7 @@ const INLINED_BRANCH_MAX = 150;
 /** The same limit for the code that only tests a branching conjunct. That code rarely runs. */
 const INLINED_TEST_MAX = 12;
 
-export function expressionWriter(unit: Unit): ExpressionWriter {
+export function expressionWriter(unit: CompilationUnit): ExpressionWriter {
   return new ExpressionWriter(unit, (term) => {
     const sharing = term.operator === "ENABLED" ? sharingIn(term) : null;
     if (sharing === null) return solved(unit, term);
@@ -53,7 +54,7 @@ export function expressionWriter(unit: Unit): ExpressionWriter {
 }
 
 /** Returns code that refuses the spec when it is evaluated. */
-function refusal(unit: Unit, { place }: Term, message: string): string {
+function refusal(unit: CompilationUnit, { place }: Term, message: string): string {
   const refuse = (): never => {
     throw Object.assign(new BeyondLimits(message), { at: place });
   };
@@ -61,7 +62,7 @@ function refusal(unit: Unit, { place }: Term, message: string): string {
 }
 
 /** Returns the code that evaluates an ENABLED or a `\cdot`. */
-function solved(unit: Unit, term: TermOf<"operator">): string {
+function solved(unit: CompilationUnit, term: TermOf<"operator">): string {
   const own = term.own ?? [];
   const writer = new ActionWriter(unit, { kind: "enabled", own });
   const variables = unit.refer(unit.linker.variables);
@@ -76,14 +77,14 @@ function solved(unit: Unit, term: TermOf<"operator">): string {
 }
 
 export class ActionWriter {
-  readonly #unit: Unit;
-  readonly #mode: Mode;
+  readonly #unit: CompilationUnit;
+  readonly #mode: EvaluationMode;
   readonly #of: ExpressionWriter;
   /** The recursive TLA+ functions whose bodies are being generated, each with its name in the generated code. */
   readonly #functions = new Map<Local, string>();
   readonly #branching = new Map<Term, boolean>();
 
-  constructor(unit: Unit, mode: Mode) {
+  constructor(unit: CompilationUnit, mode: EvaluationMode) {
     this.#unit = unit;
     this.#mode = mode;
     this.#of = expressionWriter(unit);
@@ -335,7 +336,7 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
     return `{${start}for(const ${one} of ${choices}){if(${isNew})n.assign(${index},${one});${end}}}`;
   }
 
-  #unchanged(written: Term, then: string, place: Place): string {
+  #unchanged(written: Term, then: string, place: SourceLocation): string {
     const itemsOf = (one: Term): Term[] => {
       const term = this.#plain(one);
       return isOperation(term, "tuple") ? term.args.flatMap(itemsOf) : [term];

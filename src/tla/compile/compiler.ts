@@ -4,11 +4,12 @@
  */
 
 import { cached } from "../../base/maps.ts";
+import type { SourceLocation } from "../../spec/call-site.ts";
 import type { OrderSite } from "../../spec/errors.ts";
 import { collectingOrderSites, noteOrderRead, takeOrderRead } from "../../spec/values/order-reads.ts";
 import { isCacheable } from "../cache/cacheable.ts";
 import { Caches, ExpressionCache } from "../cache/expression-cache.ts";
-import { attempt, fail, isStackOverflow, NoValue, type Place, TooDeep } from "../errors.ts";
+import { attempt, fail, isStackOverflow, NoValue, TooDeep } from "../errors.ts";
 import type { Host } from "../library/native.ts";
 import { appliesItself, isFunctionTerm } from "../terms/forms.ts";
 import { capturedBy, factsOf, isDrawnOnce } from "../terms/level.ts";
@@ -17,24 +18,24 @@ import { type Definition, type Local, type Term, termsIn, type Variable } from "
 import { drawing, fraction } from "../values/chance.ts";
 import { codeOf } from "../values/code.ts";
 import { DefinedFunction } from "../values/functions.ts";
-import { force, Lazy, LazySet, type Result } from "../values/lazy.ts";
+import { force, Lazy, LazySet, type LazyValue } from "../values/lazy.ts";
 import { LastingMisses } from "../values/misses.ts";
 import { isListable, sizeOf } from "../values/sets.ts";
 import type { Symmetry } from "../values/symmetry.ts";
-import { tupleOf, type Value } from "../values/value.ts";
+import { type TlaValue, tupleOf } from "../values/value.ts";
 import { ActionWriter, expressionWriter } from "./actions.ts";
 import type { ExpressionWriter } from "./expressions.ts";
 import { Frame, NO_STATE } from "./frame.ts";
 import type { Continuation } from "./runtime.ts";
-import { type Linker, type Mode, type Purpose, Unit } from "./unit.ts";
+import { CompilationUnit, type EvaluationMode, type Linker, type Purpose } from "./unit.ts";
 
 /** `values` holds the values of the free locals. */
-export type CompiledFormula<T> = (state: Frame, values: readonly Value[]) => T;
+export type CompiledFormula<T> = (state: Frame, values: readonly TlaValue[]) => T;
 
 /** Calls `found` for each solution, until it returns true. `state` is null for an initial predicate. */
-export type Solver = (
+export type ActionSolver = (
   state: Frame | null,
-  values: readonly Value[],
+  values: readonly TlaValue[],
   found: (built: Frame) => boolean,
 ) => void;
 
@@ -56,7 +57,11 @@ export class Compiler implements Linker {
   readonly lastingMisses = new LastingMisses();
   readonly #symmetry: Symmetry | null;
   readonly #operators = new WeakMap<Definition, Code>();
-  readonly #actions: { readonly definition: Definition; readonly mode: Mode; readonly code: Code }[] = [];
+  readonly #actions: {
+    readonly definition: Definition;
+    readonly mode: EvaluationMode;
+    readonly code: Code;
+  }[] = [];
   readonly #subterms = new WeakMap<Term, Map<Purpose, Code>>();
   readonly #constants = new WeakMap<Term, Constant>();
   readonly #formulas = new WeakMap<Term, { readonly key: readonly unknown[]; readonly run: unknown }>();
@@ -75,7 +80,7 @@ export class Compiler implements Linker {
     return this.#symmetry !== null;
   }
 
-  value(term: Term, free: readonly Local[] = []): CompiledFormula<Value> {
+  value(term: Term, free: readonly Local[] = []): CompiledFormula<TlaValue> {
     return this.#expression(term, free, "value");
   }
 
@@ -84,16 +89,16 @@ export class Compiler implements Linker {
   }
 
   /** The kind "uncounted" finds the same states as "next", with fewer repetitions. */
-  solver(term: Term, free: readonly Local[], kind: keyof typeof MODES): Solver {
+  solver(term: Term, free: readonly Local[], kind: keyof typeof MODES): ActionSolver {
     const count = this.variables.length;
-    return this.#placing(term, [kind, ...free], (compiler): Solver => {
-      const unit = new Unit(compiler);
+    return this.#placing(term, [kind, ...free], (compiler): ActionSolver => {
+      const unit = new CompilationUnit(compiler);
       const body = new ActionWriter(unit, MODES[kind]).write(term, "if(then())return true;");
-      const run = unit.finish<(s: Frame, n: Frame, values: readonly Value[], then: Continuation) => void>(
+      const run = unit.finish<(s: Frame, n: Frame, values: readonly TlaValue[], then: Continuation) => void>(
         "s,n,values,then",
         `${prologue(unit, term, free)}{${body}}`,
       );
-      return this.#seeded<Parameters<Solver>, void>(term, (state, values, found) => {
+      return this.#seeded<Parameters<ActionSolver>, void>(term, (state, values, found) => {
         const built = state?.open(count) ?? new Frame(null, count);
         run(state ?? built, built, values, () =>
           built.missing > 0 ? this.#incomplete(built) : found(built),
@@ -110,14 +115,14 @@ export class Compiler implements Linker {
 
   #expression<T>(term: Term, free: readonly Local[], as: "value" | "truth"): CompiledFormula<T> {
     return this.#placing(term, [as, ...free], (compiler) => {
-      const unit = new Unit(compiler);
+      const unit = new CompilationUnit(compiler);
       const code = `${prologue(unit, term, free)}return ${expressionWriter(unit)[as](term)}`;
       return this.#seeded(term, unit.finish<CompiledFormula<T>>("s,values", code));
     });
   }
 
   /** Wraps `run` so that each evaluation has its own random stream, seeded by the formula and its inputs. */
-  #seeded<Args extends [Frame | null, readonly Value[], ...unknown[]], T>(
+  #seeded<Args extends [Frame | null, readonly TlaValue[], ...unknown[]], T>(
     term: Term,
     run: (...args: Args) => T,
   ): (...args: Args) => T {
@@ -128,7 +133,7 @@ export class Compiler implements Linker {
       const [state, values] = args;
       // Skip a next state that is still being built (it has no `load`), because its variables may be unassigned.
       const frames = state === NO_STATE ? [] : [state, state?.next].filter((frame) => frame?.load);
-      const parts = (): Value[] =>
+      const parts = (): TlaValue[] =>
         frames.flatMap((frame) => this.variables.map((one) => force(frame!.get(one))));
       return drawing(
         () => formula + this.host.run.turn + codeOf(tupleOf([...values, ...parts()])),
@@ -178,7 +183,7 @@ export class Compiler implements Linker {
     );
   }
 
-  action(definition: Definition, mode: Mode): Code {
+  action(definition: Definition, mode: EvaluationMode): Code {
     const known = this.#actions.find((one) => one.definition === definition && one.mode === mode);
     if (known !== undefined) return known.code;
     const code = this.#solving(definition.body, inputsOf(definition), mode);
@@ -198,7 +203,7 @@ export class Compiler implements Linker {
 
   #evaluating(term: Term, locals: readonly Local[], write: (writer: ExpressionWriter) => string): Code {
     const code = lazily(() => {
-      const unit = new Unit(this, term);
+      const unit = new CompilationUnit(this, term);
       const names = unit.names(locals);
       let value = write(expressionWriter(unit));
       if (!this.isTraced && isCacheable(term, locals)) {
@@ -210,9 +215,9 @@ export class Compiler implements Linker {
     return code;
   }
 
-  #solving(term: Term, locals: readonly Local[], mode: Mode): Code {
+  #solving(term: Term, locals: readonly Local[], mode: EvaluationMode): Code {
     return lazily(() => {
-      const unit = new Unit(this);
+      const unit = new CompilationUnit(this);
       const body = new ActionWriter(unit, mode).write(term, "if(then())return true;");
       return unit.finish(`s,n,then,${unit.names(locals)}`, body);
     });
@@ -223,23 +228,24 @@ export class Compiler implements Linker {
       written.kind === "call" && isDrawnOnce(written.definition) ? written.definition.body : written;
     // Let side effects such as Print happen even if they are off at the moment. A constant is computed only once, so
     // its effects would otherwise be lost.
-    const compute = (): Result => this.host.run.during({ isLive: !this.isTraced }, () => this.#compute(term));
-    const watched = (): Result => this.lastingMisses.watch(compute);
+    const compute = (): LazyValue =>
+      this.host.run.during({ isLive: !this.isTraced }, () => this.#compute(term));
+    const watched = (): LazyValue => this.lastingMisses.watch(compute);
     return cached(this.#constants, term, () => new Constant(watched, this.#symmetry, term.place));
   }
 
-  #compute(term: Term): Result {
-    const unit = new Unit(this);
+  #compute(term: Term): LazyValue {
+    const unit = new CompilationUnit(this);
     const writer = expressionWriter(unit);
     const code = isFunctionTerm(term) ? writer.function(term, true) : writer.computed(term);
-    const result = this.#seeded(term, unit.finish<CompiledFormula<Result>>("s", `return ${code}`))(
+    const result = this.#seeded(term, unit.finish<CompiledFormula<LazyValue>>("s", `return ${code}`))(
       NO_STATE,
       [],
     );
     if (result instanceof LazySet) result.isLasting = true;
     if (!(result instanceof DefinedFunction) || !isFunctionTerm(term) || appliesItself(term)) return result;
     const keys = result.domain();
-    return attempt<Result>(
+    return attempt<LazyValue>(
       () => (isListable(keys) && sizeOf(keys) <= TABULATED_MAX ? result.force() : result),
       result,
     );
@@ -261,7 +267,7 @@ function inputsOf(definition: Definition): Local[] {
 }
 
 /** Returns statements that declare a term's free locals: those in `given`, and those defined by enclosing LETs. */
-function prologue(unit: Unit, term: Term, given: readonly Local[]): string {
+function prologue(unit: CompilationUnit, term: Term, given: readonly Local[]): string {
   const writer = new ActionWriter(unit, MODES.next);
   const defined = [...factsOf(term).free].filter(({ meaning }) => meaning !== null);
   return [
@@ -274,26 +280,26 @@ function prologue(unit: Unit, term: Term, given: readonly Local[]): string {
 
 /** The value of a constant term, computed once. If it breaks SYMMETRY, each use triggers the symmetry audit. */
 class Constant {
-  readonly #compute: () => Result;
+  readonly #compute: () => LazyValue;
   readonly #symmetry: Symmetry | null;
-  #value: Result | undefined;
-  readonly #place: Place;
+  #value: LazyValue | undefined;
+  readonly #place: SourceLocation;
   /** The constructs that cause the asymmetry. Empty if the value is symmetric. */
   #sites: readonly OrderSite[] = [];
 
-  constructor(compute: () => Result, symmetry: Symmetry | null, place: Place) {
+  constructor(compute: () => LazyValue, symmetry: Symmetry | null, place: SourceLocation) {
     this.#place = place;
     this.#compute = compute;
     this.#symmetry = symmetry;
   }
 
-  get(): Result {
+  get(): LazyValue {
     this.#value ??= this.#symmetry === null ? this.#compute() : this.#judged(this.#symmetry);
     for (const site of this.#sites) noteOrderRead(site);
     return this.#value;
   }
 
-  #judged(symmetry: Symmetry): Result {
+  #judged(symmetry: Symmetry): LazyValue {
     const wasRead = takeOrderRead();
     try {
       const sites = new Set<OrderSite>();

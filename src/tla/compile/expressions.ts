@@ -3,8 +3,9 @@
  * a `let` holds a Thunk, and a parameter may hold either. An operator is a function whose first argument is the state.
  */
 
+import type { SourceLocation } from "../../spec/call-site.ts";
 import { isCacheable } from "../cache/cacheable.ts";
-import { type Place, unsupported } from "../errors.ts";
+import { unsupported } from "../errors.ts";
 import { originOf } from "../json/origin.ts";
 import { commutes, commutingChoiceIn } from "../library/any-order.ts";
 import type { Host } from "../library/native.ts";
@@ -23,10 +24,10 @@ import {
 import { capturedBy, factsOf, isFixed, isRecursive, LEVEL, levelOf } from "../terms/level.ts";
 import { expand } from "../terms/substitute.ts";
 import {
-  type Bound,
   type Definition,
   isOperation,
   type Local,
+  type QuantifierBound,
   type Term,
   type TermOf,
 } from "../terms/term.ts";
@@ -34,11 +35,11 @@ import { sharedFields } from "../values/code.ts";
 import { hasSymmetric, isString } from "../values/value.ts";
 import { BOOLEAN, CALLED, formOf, SEPARATE, SPACES, WRITTEN_OUT } from "./operators.ts";
 import { Candidates } from "./runtime.ts";
-import { type Condition, sieveOf } from "./sieve.ts";
-import type { Unit } from "./unit.ts";
+import { type SelectingCondition, sieveOf } from "./sieve.ts";
+import type { CompilationUnit } from "./unit.ts";
 
 export class ExpressionWriter {
-  readonly #unit: Unit;
+  readonly #unit: CompilationUnit;
   /** The bound names that range over a set. A set member is never lazy, so these names need no call of `force`. */
   readonly #members = new Set<Local>();
   /** The function constructors that must stay lazy. */
@@ -48,12 +49,12 @@ export class ExpressionWriter {
   /** Returns the code for ENABLED and `\cdot`, which evaluate actions. */
   readonly #solved: (term: TermOf<"operator">) => string;
 
-  constructor(unit: Unit, solved: (term: TermOf<"operator">) => string) {
+  constructor(unit: CompilationUnit, solved: (term: TermOf<"operator">) => string) {
     this.#unit = unit;
     this.#solved = solved;
   }
 
-  /** Returns code that evaluates to a Result, which may be lazy. */
+  /** Returns code that evaluates to a LazyValue, which may be lazy. */
   result(term: Term): string {
     if (SEPARATE.has(formOf(term)) && this.#mayCache(term)) return this.#unit.deferred(term, "result");
     if (!isFixed(term)) return this.computed(term);
@@ -209,13 +210,13 @@ export class ExpressionWriter {
     return [...free].flatMap((one) => (one.arity > 0 ? `${this.#unit.name(one)}.draws` : [])).join("||");
   }
 
-  #binding({ locals, isTuple }: Bound, value: string): string {
+  #binding({ locals, isTuple }: QuantifierBound, value: string): string {
     const names = this.#unit.names(locals);
     return isTuple ? `const[${names}]=unpack(${value},${locals.length});` : `const ${names}=${value};`;
   }
 
   /** With `isListed`, the caller lists all members at once. The list can be cached, although a lazy set cannot. */
-  #set(term: TermOf<"binder">, bound: Bound, isListed = false): string {
+  #set(term: TermOf<"binder">, bound: QuantifierBound, isListed = false): string {
     const { set, locals } = bound;
     const { name } = locals[0];
     if (set === null)
@@ -232,13 +233,13 @@ export class ExpressionWriter {
    * Returns the code of a filter for set members, or null if there is no filter (see sieve.ts). The code is the list of
    * the arguments of `LabelFilter` in runtime.ts.
    */
-  #sieve(term: TermOf<"binder">, bound: Bound): string | null {
+  #sieve(term: TermOf<"binder">, bound: QuantifierBound): string | null {
     const { level, carried } = factsOf(bound.set!);
     if (level === LEVEL.constant && carried.size === 0) return null;
     const { conditions, isComplete, constantCount } = sieveOf(term, bound);
     if (conditions.length === 0) return null;
     const member = this.#unit.name(bound.locals[0]);
-    const testOf = (some: readonly Condition[], last: string): string =>
+    const testOf = (some: readonly SelectingCondition[], last: string): string =>
       some.reduceRight((rest, { term: condition, fields }) => {
         const unknown = fields.map((field) => `positionOf(${member},${this.#unit.refer(field)})<0?null:`);
         return `(${unknown.join("")}${this.truth(condition)}&&${rest})`;
@@ -321,7 +322,7 @@ export class ExpressionWriter {
   }
 
   /** Returns code that refers to the Host. Under SYMMETRY, this Host adds the call site to asymmetry warnings. */
-  #host(construct: string, place: Place): string {
+  #host(construct: string, place: SourceLocation): string {
     const { host, isSymmetric } = this.#unit.linker;
     if (!isSymmetric) return this.#unit.refer(host);
     const site = { construct, place };

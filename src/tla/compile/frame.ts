@@ -5,33 +5,33 @@ import { noteOrderRead } from "../../spec/values/order-reads.ts";
 import { fail, NoValue } from "../errors.ts";
 import type { Variable } from "../terms/term.ts";
 import { blanks } from "../values/blanks.ts";
-import { equals, Lazy, noting, type Result } from "../values/lazy.ts";
-import type { Value } from "../values/value.ts";
+import { equals, Lazy, type LazyValue, noting } from "../values/lazy.ts";
+import type { TlaValue } from "../values/value.ts";
 import { addWork } from "../values/work.ts";
 
 /** Marks a variable of the next state as unchanged, without reading its value. */
 export const KEPT = Symbol("kept");
 
-export type Assigned = Result | typeof KEPT;
+export type Assigned = LazyValue | typeof KEPT;
 
 /** The pseudo-index under which a frame loads TLCGet("level"). */
 export const LEVEL_INDEX = -1;
 
-export type Load = (index: number) => Result;
+export type Load = (index: number) => LazyValue;
 
 /** The code of a definition that depends only on the state. */
-export interface Memoized {
-  run(frame: Frame): Result;
+export interface StateDefinitionCode {
+  run(frame: Frame): LazyValue;
 }
 
-export interface Watcher {
-  notePart(part: number, value: Value): void;
+export interface PartWatcher {
+  notePart(part: number, value: TlaValue): void;
 }
 
 /** The parts of a state. Each read is reported to `watcher`. */
 export interface WatchedParts {
-  watcher: Watcher | null;
-  read(part: number): Value;
+  watcher: PartWatcher | null;
+  read(part: number): TlaValue;
 }
 
 export class Unassigned extends NoValue {}
@@ -50,7 +50,7 @@ export class Frame {
   /** The variables of instantiated modules that ENABLED assigns directly, ignoring their WITH substitutions. */
   declare own: readonly Variable[] | null;
   /** The memoized values of definitions in this state. */
-  declare known: Map<object, Result> | null;
+  declare known: Map<object, LazyValue> | null;
   /** Whether the search caches the evaluation under the parts that it reads, so that each avoided read saves work. */
   declare isObserved: boolean;
   /** Whether expressions may reuse their values from other states; see cache/expression-cache.ts. */
@@ -58,7 +58,7 @@ export class Frame {
   /** The source of this state's proxies for split variables, if there are any. */
   declare parts: WatchedParts | null;
   /** If set, `memoized` takes its values from this function. */
-  declare definitions: ((code: Memoized) => Result) | null;
+  declare definitions: ((code: StateDefinitionCode) => LazyValue) | null;
 
   constructor(load: Load | null, missing = 0, variableCount = Math.max(0, missing)) {
     this.isObserved = false;
@@ -76,7 +76,7 @@ export class Frame {
     this.known = null;
   }
 
-  static of(values: readonly Result[], level = 1): Frame {
+  static of(values: readonly LazyValue[], level = 1): Frame {
     const frame = new Frame((index) => (index === LEVEL_INDEX ? level : values[index]), 0, values.length);
     frame.isCaching = true;
     return frame;
@@ -110,11 +110,11 @@ export class Frame {
     );
   }
 
-  assigned(variables: readonly Variable[]): (Result | undefined)[] {
+  assigned(variables: readonly Variable[]): (LazyValue | undefined)[] {
     return variables.map((one) => (this.values[one.index] === undefined ? undefined : this.get(one)));
   }
 
-  get(variable: Variable): Result {
+  get(variable: Variable): LazyValue {
     const value = this.values[variable.index];
     if (value !== undefined) return typeof value === "symbol" ? this.before!.get(variable) : value;
     if (this.load === null)
@@ -166,7 +166,7 @@ export class Frame {
   /** Assigns `values` to `variables`, skipping undefined. Returns false if a variable already has a different value. */
   takeAll(
     variables: readonly Variable[],
-    values: readonly (Result | undefined)[],
+    values: readonly (LazyValue | undefined)[],
     assigned: number[],
   ): boolean {
     return variables.every((variable, at) => {
@@ -182,7 +182,7 @@ export class Frame {
   }
 
   /** Evaluates a definition that depends only on this state. Memoizes the value, unless the state is being built. */
-  memoized(code: Memoized): Result {
+  memoized(code: StateDefinitionCode): LazyValue {
     if (this.load === null) return code.run(this);
     this.known ??= new Map();
     const value = this.known.get(code) ?? this.definitions?.(code) ?? code.run(this);
@@ -205,18 +205,18 @@ export const NO_STATE = specScope.object(
 
 /** A lazy argument or LET definition. It is evaluated in the state where it is used, because the use may be primed. */
 export class Thunk {
-  declare readonly compute: (frame: Frame) => Result;
+  declare readonly compute: (frame: Frame) => LazyValue;
   /** Whether the thunk is known not to read the next state. */
   declare readonly isUnprimed: boolean;
   declare frame: Frame | null;
   declare stamp: number;
   declare retractions: number;
-  declare value: Result;
+  declare value: LazyValue;
   /** Set only in a constant. A lazy constant keeps its thunks, so their values outlive the evaluation; see `noting`. */
   declare readsOrder: boolean;
   declare isRepeated: boolean;
 
-  constructor(compute: (frame: Frame) => Result, isUnprimed: boolean) {
+  constructor(compute: (frame: Frame) => LazyValue, isUnprimed: boolean) {
     this.compute = compute;
     this.isUnprimed = isUnprimed;
     this.frame = null;
@@ -248,7 +248,7 @@ export class Thunk {
     );
   }
 
-  get(frame: Frame): Result {
+  get(frame: Frame): LazyValue {
     if (this.isRepeated || !this.isValid(frame)) {
       addWork(1);
       this.value = frame === NO_STATE ? noting(this, () => this.compute(frame)) : this.compute(frame);

@@ -1,7 +1,7 @@
 /** Facts about the operators of TLA+ that the generation of code needs. */
-import type { Operator, Term } from "../terms/term.ts";
+import type { BuiltInOperator, Term } from "../terms/term.ts";
 
-export const CALLED: Partial<Record<Operator, string>> = {
+export const CALLED: Partial<Record<BuiltInOperator, string>> = {
   "=": "equals",
   "#": "!equals",
   "\\in": "isIn",

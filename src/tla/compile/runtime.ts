@@ -1,7 +1,8 @@
 /** The functions and classes that generated code may call. The code refers to them by their names in RUNTIME. */
 
+import type { SourceLocation } from "../../spec/call-site.ts";
 import { noteOrderRead } from "../../spec/values/order-reads.ts";
-import { attempt, BeyondLimits, fail, NoValue, type Place } from "../errors.ts";
+import { attempt, BeyondLimits, fail, NoValue } from "../errors.ts";
 import type { Host } from "../library/native.ts";
 import type { Variable } from "../terms/term.ts";
 import { settled } from "../values/chance.ts";
@@ -11,12 +12,12 @@ import { apply, DefinedFunction, domain, itemsOf, outside, positionOf, put } fro
 import {
   equals,
   expected,
-  type Filter,
   force,
   Lazy,
   LazySet,
+  type LazyValue,
+  type MemberFilter,
   noting,
-  type Result,
   truth,
 } from "../values/lazy.ts";
 import { missed } from "../values/misses.ts";
@@ -26,13 +27,13 @@ import * as sets from "../values/sets.ts";
 import { filter, isIn, isListable, isSubset, members } from "../values/sets.ts";
 import { functionsFrom, PowerSet, Product, STRINGS } from "../values/spaces.ts";
 import { brief } from "../values/text.ts";
-import { FiniteSet, hasSymmetric, Mapping, type Value } from "../values/value.ts";
+import { FiniteSet, hasSymmetric, Mapping, type TlaValue } from "../values/value.ts";
 import { type Frame, Thunk, Unassigned } from "./frame.ts";
 
 /** Continues building a state. Returns true to stop the enumeration of further states. */
 export type Continuation = () => boolean | undefined;
 
-function at(place: Place, run: () => Result): Result {
+function at(place: SourceLocation, run: () => LazyValue): LazyValue {
   try {
     return run();
   } catch (error) {
@@ -46,12 +47,12 @@ function at(place: Place, run: () => Result): Result {
  * test would give another result.
  */
 function choose(
-  set: Result,
-  test: (member: Value) => boolean,
+  set: LazyValue,
+  test: (member: TlaValue) => boolean,
   host: Host,
   isSymmetric: boolean,
-  use: (member: Value) => Value,
-): Value {
+  use: (member: TlaValue) => TlaValue,
+): TlaValue {
   const all = members(set);
   const first = all.findIndex(test);
   if (first < 0) fail(`CHOOSE finds no member of ${brief(force(set))} that satisfies its condition`);
@@ -60,7 +61,7 @@ function choose(
   const result = use(all[first]);
   if (isSymmetric && all.some(hasSymmetric)) {
     const tied = all.filter((one, n) => n === first || (n > first && attempt(() => test(one), true)));
-    const agrees = (one: Value): boolean => attempt(() => same(use(one), result) && test(one), false);
+    const agrees = (one: TlaValue): boolean => attempt(() => same(use(one), result) && test(one), false);
     if (!tied.slice(1).every(agrees)) host.readsOrder(tied);
   }
   return result;
@@ -70,7 +71,7 @@ function choose(
 const HELD_MAX = 10_000;
 
 /** Builds a record or tuple. The result is lazy if an item is too large to list, as in `[id |-> Nat]`. */
-function compound(keys: readonly Value[] | null, items: Result[]): Result {
+function compound(keys: readonly TlaValue[] | null, items: LazyValue[]): LazyValue {
   for (let at = 0; at < items.length; at++) {
     const item = items[at];
     if (!(item instanceof Lazy)) continue;
@@ -81,23 +82,23 @@ function compound(keys: readonly Value[] | null, items: Result[]): Result {
     if (isLarge) return lazyCompound(keys, items);
     items[at] = item.force();
   }
-  return new Mapping(keys, items as Value[]);
+  return new Mapping(keys, items as TlaValue[]);
 }
 
-function lazyCompound(keys: readonly Value[] | null, items: readonly Result[]): Result {
+function lazyCompound(keys: readonly TlaValue[] | null, items: readonly LazyValue[]): LazyValue {
   const positions = new Mapping(keys, [...items.keys()]);
   return new DefinedFunction(domain(positions), (key) => items[positionOf(positions, key)]);
 }
 
-function asMember(item: Result): Value {
+function asMember(item: LazyValue): TlaValue {
   if (isListable(item)) return force(item);
   throw new BeyondLimits(
     "an infinite set as a member of a set is not supported; put the infinite set in a tuple or a record instead",
   );
 }
 
-function writtenIfPossible(f: Result): Result {
-  return f instanceof DefinedFunction && isListable(f.domain()) ? attempt<Result>(() => f.force(), f) : f;
+function writtenIfPossible(f: LazyValue): LazyValue {
+  return f instanceof DefinedFunction && isListable(f.domain()) ? attempt<LazyValue>(() => f.force(), f) : f;
 }
 
 /** Calls `run`. If it reads an unassigned variable, reports `refusal` instead of a spec error. */
@@ -110,19 +111,19 @@ function assigning(refusal: string, run: Continuation): boolean | undefined {
   }
 }
 
-function unpack(tuple: Value, length: number): readonly Value[] {
+function unpack(tuple: TlaValue, length: number): readonly TlaValue[] {
   return itemsOf(tuple).length === length ? itemsOf(tuple) : expected(`a tuple of length ${length}`, tuple);
 }
 
-type Decide = Filter["decide"];
+type Decide = MemberFilter["decide"];
 
-/** One quantifier's cache of `Filter.candidates`. */
+/** One quantifier's cache of `MemberFilter.candidates`. */
 export class Candidates extends WeakMap<readonly Mapping[], readonly number[]> {
   readsOrder = false;
 }
 
 /** `constant` tests only the first conditions of `whole`, whose results are the same in every evaluation. */
-class LabelFilter implements Filter {
+class LabelFilter implements MemberFilter {
   declare readonly whole: Decide;
   declare readonly constant: Decide;
   declare readonly known: Candidates;
@@ -159,34 +160,34 @@ function decided(decide: Decide, label: Mapping): boolean | null {
   }
 }
 
-function sift(set: Result, decide: Decide, constant: Decide, known: Candidates): Result {
+function sift(set: LazyValue, decide: Decide, constant: Decide, known: Candidates): LazyValue {
   return set instanceof LazySet ? set.sifted(new LabelFilter(decide, constant, known)) : set;
 }
 
 function select(
-  set: Result,
+  set: LazyValue,
   decide: Decide,
   constant: Decide,
   known: Candidates,
-  test: (member: Value) => boolean,
-): Result {
+  test: (member: TlaValue) => boolean,
+): LazyValue {
   const lazy = set instanceof LazySet ? set.selected(new LabelFilter(decide, constant, known), test) : null;
   return lazy ?? filter(set, test);
 }
 
-function includes(some: Result, all: Result): boolean {
+function includes(some: LazyValue, all: LazyValue): boolean {
   return some instanceof PowerSet && all instanceof PowerSet
     ? includes(some.base, all.base)
     : isSubset(some, all);
 }
 
 /** Removes `keys` from `f` without reading its other entries. Returns null unless `f` is a split variable's proxy. */
-function removed(f: Result, keys: Result): Result | null {
+function removed(f: LazyValue, keys: LazyValue): LazyValue | null {
   if (!(f instanceof Lazy && f.isView && keys instanceof FiniteSet)) return null;
-  return keys.members.reduce<Result>((rest, key) => put(rest, key, undefined), f);
+  return keys.members.reduce<LazyValue>((rest, key) => put(rest, key, undefined), f);
 }
 
-function field(record: Result, key: Value): Result {
+function field(record: LazyValue, key: TlaValue): LazyValue {
   if (record instanceof Mapping && record.keys !== null) {
     const { keys } = record;
     for (let at = 0; at < keys.length; at++) if (keys[at] === key) return record.values[at];
@@ -194,18 +195,18 @@ function field(record: Result, key: Value): Result {
   return apply(record, key);
 }
 
-function isKey(key: Result, f: Result): boolean {
+function isKey(key: LazyValue, f: LazyValue): boolean {
   return f instanceof Mapping && f.keys !== null ? search(f.keys, force(key)) >= 0 : isIn(key, domain(f));
 }
 
-function inDomain(key: Value, set: Result): Value {
+function inDomain(key: TlaValue, set: LazyValue): TlaValue {
   return isIn(key, set) ? key : outside(key, null);
 }
 
 /** Solves `\A` in an action as a conjunction over `rows`. TLC takes the first row, then the rest from last to first. */
 function forAll(
-  rows: readonly Value[][],
-  body: (row: Value[], then: Continuation) => boolean | undefined,
+  rows: readonly TlaValue[][],
+  body: (row: TlaValue[], then: Continuation) => boolean | undefined,
   then: Continuation,
 ): boolean | undefined {
   const from = (n: number): boolean | undefined =>

@@ -9,38 +9,38 @@
 import { capturedBy, factsOf, LEVEL } from "../terms/level.ts";
 import { unfolded } from "../terms/substitute.ts";
 import {
-  type Bound,
   childrenOf,
   isOperation,
   type Local,
   localsOf,
   operation,
+  type QuantifierBound,
   type Term,
   type TermOf,
 } from "../terms/term.ts";
-import type { Value } from "../values/value.ts";
+import type { TlaValue } from "../values/value.ts";
 
-export interface Condition {
+export interface SelectingCondition {
   readonly term: Term;
-  readonly fields: readonly Value[];
+  readonly fields: readonly TlaValue[];
 }
 
 export interface Sieve {
-  readonly conditions: readonly Condition[];
+  readonly conditions: readonly SelectingCondition[];
   /** Whether `conditions` covers the whole guard of the quantifier. */
   readonly isComplete: boolean;
   /** The number of leading conditions that depend on nothing but the member. */
   readonly constantCount: number;
 }
 
-export function sieveOf(quantifier: TermOf<"binder">, { locals, isTuple }: Bound): Sieve {
+export function sieveOf(quantifier: TermOf<"binder">, { locals, isTuple }: QuantifierBound): Sieve {
   const guard = isTuple ? null : guardOf(quantifier);
   const others = localsOf(quantifier).filter((local) => local !== locals[0]);
-  const all: Condition[] = [];
+  const all: SelectingCondition[] = [];
   const add = (written: Term): boolean => {
     const term = unfolded(written);
     if (isOperation(term, "and")) return term.args.every(add);
-    const fields: Value[] = [];
+    const fields: TlaValue[] = [];
     const { level, free, hasEffect } = factsOf(term);
     const isUsable =
       level <= LEVEL.state &&
@@ -70,7 +70,7 @@ function guardOf({ binder, body }: TermOf<"binder">): Term | null {
 }
 
 /** Adds to `fields` each `f` for which `term` reads `member.f`. Returns false if `term` uses `member` otherwise. */
-function addFields(term: Term, member: Local, fields: Value[]): boolean {
+function addFields(term: Term, member: Local, fields: TlaValue[]): boolean {
   if (!factsOf(term).free.has(member)) return true;
   if (term.kind === "local") return false;
   if (term.kind === "call" && capturedBy(term.definition).includes(member)) return false;

@@ -13,15 +13,15 @@ import { RUNTIME } from "./runtime.ts";
  * How an action is evaluated. The kind "enabled" is for ENABLED, which needs only one solution. Inside an INSTANCE,
  * ENABLED assigns the instance's variables, listed in `own`, and not the terms that WITH substitutes for them.
  */
-export interface Mode {
+export interface EvaluationMode {
   readonly kind: "initial" | "next" | "enabled";
   readonly own: readonly Variable[];
   /** Whether a guard passes only once, however many of its branches hold. TLC's count of generated states is then lost. */
   readonly mergesGuards?: true;
 }
 
-/** A compiled subterm either lists its solutions in a Mode, or is written by the named method of ExpressionWriter. */
-export type Purpose = Mode | "truth" | "value" | "result";
+/** A compiled subterm either lists its solutions in an EvaluationMode, or is written by the named method of ExpressionWriter. */
+export type Purpose = EvaluationMode | "truth" | "value" | "result";
 
 export interface Linker {
   readonly host: Host;
@@ -32,8 +32,8 @@ export interface Linker {
   /** Returns an object with `run(state, ...captured, ...arguments)`. */
   operator(definition: Definition): object;
   /** Returns an object with `run(state, target, continuation, ...captured, ...arguments)`. */
-  action(definition: Definition, mode: Mode): object;
-  /** Returns an object with `run(state, ...free)` or, for a Mode, `run(state, target, continuation, ...free)`. */
+  action(definition: Definition, mode: EvaluationMode): object;
+  /** Returns an object with `run(state, ...free)` or, for an EvaluationMode, `run(state, target, continuation, ...free)`. */
   subterm(term: Term, purpose: Purpose): object;
   /** Returns an object with `get()`. */
   constant(term: Term): object;
@@ -41,7 +41,7 @@ export interface Linker {
 
 const RUNTIME_NAMES = new RegExp(`\\b(?:${Object.keys(RUNTIME).join("|")})\\b`, "g");
 
-export class Unit {
+export class CompilationUnit {
   readonly linker: Linker;
   /** The expression for which this is the separate function, if there is one. */
   readonly root: Term | null;

@@ -16,40 +16,47 @@ import { changedNodes, linkOf } from "../guess/links.ts";
 import { namesFaultCounter, namesType } from "../guess/names.ts";
 import { networksOf } from "../guess/networks.ts";
 import { guessedNodes, nameOfNode } from "../guess/nodes.ts";
-import { type Copy, entriesOf, hasCopy, hasSpentKey, type Traffic, trafficOf } from "../guess/traffic.ts";
+import {
+  type Copy,
+  entriesOf,
+  hasCopy,
+  hasSpentKey,
+  type NetworkDelta,
+  trafficOf,
+} from "../guess/traffic.ts";
 import { profileOf } from "../model/sampling-profile.ts";
 import type { TlaAction } from "../model/split.ts";
 import { shownValue } from "../notation.ts";
 import type { Program } from "../program.ts";
 import { areSame, same } from "../values/order.ts";
 import { members } from "../values/sets.ts";
-import { isString, Mapping, type Value } from "../values/value.ts";
-import { type Branch, branchesOf, isFaultBranch } from "../walks/alternatives.ts";
+import { isString, Mapping, type TlaValue } from "../values/value.ts";
+import { type ActionBranch, branchesOf, isFaultBranch } from "../walks/alternatives.ts";
 import { isRepeatable, type Valuation } from "./valuation.ts";
 
-export interface TakenStep {
+export interface ExplainedStep {
   readonly action: TlaAction;
-  readonly row: readonly Value[];
-  readonly before: readonly Value[];
-  readonly after: readonly Value[];
+  readonly row: readonly TlaValue[];
+  readonly before: readonly TlaValue[];
+  readonly after: readonly TlaValue[];
   /** Evaluates formulas in the step. */
   readonly valuation: Valuation;
 }
 
 /** An alternative that allows the step, with its arguments and its message. */
 interface Match {
-  readonly branch: Branch;
-  readonly row: readonly Value[];
-  readonly message: Value | null;
+  readonly branch: ActionBranch;
+  readonly row: readonly TlaValue[];
+  readonly message: TlaValue | null;
 }
 
-interface NetworkChange extends Traffic {
+interface NetworkChange extends NetworkDelta {
   readonly network: Carrier;
   /** The value of the network before the step. */
-  readonly before: Value;
+  readonly before: TlaValue;
 }
 
-export function messagesOfStep(program: Program, step: TakenStep): GuessedMessages {
+export function messagesOfStep(program: Program, step: ExplainedStep): GuessedMessages {
   const all: GuessedMessages = { sent: [], received: [], discarded: [], lost: [], doubled: [] };
   const matches = isRepeatable(step.action.term) ? matchesOf(program, step) : [];
   const changes = networksOf(program).map((network) => changeOf(program, network, step));
@@ -66,7 +73,7 @@ export function messagesOfStep(program: Program, step: TakenStep): GuessedMessag
   return all;
 }
 
-function matchesOf(program: Program, { action, row: given, valuation }: TakenStep): Match[] {
+function matchesOf(program: Program, { action, row: given, valuation }: ExplainedStep): Match[] {
   return branchesOf(program, action).flatMap((branch) =>
     branch.rows
       .filter((row) => areSame(row.slice(0, given.length), given))
@@ -84,7 +91,7 @@ function matchesOf(program: Program, { action, row: given, valuation }: TakenSte
 
 type Copies = Partial<Record<keyof GuessedMessages, readonly (Copy & Pick<GuessedMessage, "stays">)[]>>;
 
-function changeOf(program: Program, network: Carrier, step: TakenStep): NetworkChange | null {
+function changeOf(program: Program, network: Carrier, step: ExplainedStep): NetworkChange | null {
   const { index } = network.variable;
   const [before, after] = [step.before[index], step.after[index]];
   const traffic = trafficOf(network, before, after);
@@ -102,7 +109,7 @@ function isSameCopy(one: Copy, other: Copy): boolean {
 
 /** Whether a message goes from one network to the other. No node has then received or sent it. */
 function movesBetween(one: NetworkChange, other: NetworkChange): boolean {
-  const moves = ({ removed }: Traffic, { added }: Traffic): boolean =>
+  const moves = ({ removed }: NetworkDelta, { added }: NetworkDelta): boolean =>
     removed.some((gone) => added.some(({ message }) => same(message, gone.message)));
   return one !== other && (moves(one, other) || moves(other, one));
 }
@@ -110,7 +117,7 @@ function movesBetween(one: NetworkChange, other: NetworkChange): boolean {
 function classified(
   program: Program,
   change: NetworkChange,
-  step: TakenStep,
+  step: ExplainedStep,
   matches: Match[],
 ): Copies | null {
   // A handler that discards a message takes the same step as its loss. Like the step's name, follow the first alternative.
@@ -121,7 +128,12 @@ function classified(
 }
 
 /** Classifies a step whose name suggests a fault. A handler such as `StepDown(m)` has such a name too. */
-function asFault(program: Program, change: NetworkChange, step: TakenStep, matches: Match[]): Copies | null {
+function asFault(
+  program: Program,
+  change: NetworkChange,
+  step: ExplainedStep,
+  matches: Match[],
+): Copies | null {
   const { network, before, added, removed } = change;
   const doubled = added.filter((copy) => hasCopy(network, before, copy));
   const isOnlyFault = program.variables.every(
@@ -141,7 +153,7 @@ function asFault(program: Program, change: NetworkChange, step: TakenStep, match
 }
 
 /** Whether a variable is unchanged, apart from counters of faults. A record may have such counters as fields. */
-function onlyCountsFaults(name: string, before: Value, after: Value): boolean {
+function onlyCountsFaults(name: string, before: TlaValue, after: TlaValue): boolean {
   if (same(before, after) || namesFaultCounter(name)) return true;
   if (!(before instanceof Mapping && after instanceof Mapping) || !areSame(before.keys, after.keys))
     return false;
@@ -155,7 +167,7 @@ function onlyCountsFaults(name: string, before: Value, after: Value): boolean {
 function asOrdinary(
   program: Program,
   change: NetworkChange,
-  step: TakenStep,
+  step: ExplainedStep,
   matches: Match[],
 ): Copies | null {
   const { network, before, added, removed } = change;
@@ -191,7 +203,7 @@ function shown(
   const { from, to } = link;
   const names = message.keys.map(({ text }) => text);
   const typeAt = names.includes("type") ? names.indexOf("type") : names.findIndex(namesType);
-  const isEnd = (key: Value, value: Value): boolean =>
+  const isEnd = (key: TlaValue, value: TlaValue): boolean =>
     (key === network.from && value === from) || (key === network.to && value === to);
   const fields = message.values.flatMap((value, at) =>
     isEnd(message.keys![at], value)

@@ -3,11 +3,11 @@ import type { Frame } from "../compile/frame.ts";
 import { attempt } from "../errors.ts";
 import type { Program } from "../program.ts";
 import { useOf } from "../terms/effects.ts";
-import type { Bound, Local, Term } from "../terms/term.ts";
+import type { Local, QuantifierBound, Term } from "../terms/term.ts";
 import { itemsOf } from "../values/functions.ts";
 import { members } from "../values/sets.ts";
 import { textOf } from "../values/text.ts";
-import type { Value } from "../values/value.ts";
+import type { TlaValue } from "../values/value.ts";
 
 /** A longer value would hide the name that it belongs to. */
 const VALUE_LENGTH_MAX = 30;
@@ -21,16 +21,16 @@ export function isRepeatable(term: Term): boolean {
 export class Valuation {
   readonly #program: Program;
   readonly #frame: Frame;
-  readonly bound: ReadonlyMap<Local, Value>;
+  readonly bound: ReadonlyMap<Local, TlaValue>;
 
-  constructor(program: Program, frame: Frame, bound: ReadonlyMap<Local, Value> = new Map()) {
+  constructor(program: Program, frame: Frame, bound: ReadonlyMap<Local, TlaValue> = new Map()) {
     this.#program = program;
     this.#frame = frame;
     this.bound = bound;
   }
 
   /** Returns null if the term has no value. */
-  value(term: Term): Value | null {
+  value(term: Term): TlaValue | null {
     const compiled = this.#program.compiler.value(term, [...this.bound.keys()]);
     return attempt(() => compiled(this.#frame, [...this.bound.values()]), null);
   }
@@ -42,13 +42,13 @@ export class Valuation {
     return text !== null && text.length <= VALUE_LENGTH_MAX ? text : null;
   }
 
-  with(locals: readonly Local[], values: readonly Value[]): Valuation {
+  with(locals: readonly Local[], values: readonly TlaValue[]): Valuation {
     const added = locals.map((local, at) => [local, values[at]] as const);
     return new Valuation(this.#program, this.#frame, new Map([...this.bound, ...added]));
   }
 
   /** Binds a quantifier's names to the first values for which `body` is `wanted`. Returns null if there are none. */
-  witness([first, ...others]: readonly Bound[], body: Term, wanted: boolean): Valuation | null {
+  witness([first, ...others]: readonly QuantifierBound[], body: Term, wanted: boolean): Valuation | null {
     if (first === undefined) return this.value(body) === wanted ? this : null;
     const set = first.set && this.value(first.set);
     for (const member of set === null ? [] : members(set)) {

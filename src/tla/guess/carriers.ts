@@ -5,7 +5,7 @@ import { NO_MESSAGE_FIELDS } from "../../spec/front-end/guesses.ts";
 import { profileOf } from "../model/sampling-profile.ts";
 import type { Program } from "../program.ts";
 import type { Variable } from "../terms/term.ts";
-import { FiniteSet, isString, keysOf, Mapping, type Value } from "../values/value.ts";
+import { FiniteSet, isString, keysOf, Mapping, type TlaValue } from "../values/value.ts";
 import { namesReceiver, namesSender } from "./names.ts";
 import { guessedNodes, isId } from "./nodes.ts";
 
@@ -16,14 +16,14 @@ export interface Carrier {
   /** The number of nodes that select a collection: 1 for `inbox[to]`, and 2 for `channel[from][to]`. */
   readonly depth: number;
   /** The fields that name the sender and the receiver; null if the nodes that select the collection do so. */
-  readonly from: Value | null;
-  readonly to: Value | null;
+  readonly from: TlaValue | null;
+  readonly to: TlaValue | null;
 }
 
 /** One set, bag or queue of a carrier, and the nodes that select it. */
-export interface Collection {
-  readonly owners: readonly Value[];
-  readonly value: Value;
+export interface MessageCollection {
+  readonly owners: readonly TlaValue[];
+  readonly value: TlaValue;
 }
 
 const known = new WeakMap<Program, readonly Carrier[]>();
@@ -43,7 +43,11 @@ export function carriersOf(program: Program): readonly Carrier[] {
   );
 }
 
-function carrierIn(program: Program, whole: Value, at: Pick<Carrier, "variable" | "depth">): Carrier | null {
+function carrierIn(
+  program: Program,
+  whole: TlaValue,
+  at: Pick<Carrier, "variable" | "depth">,
+): Carrier | null {
   const nodes = guessedNodes(program);
   const [sender, receiver] = program.messageFields?.split(",") ?? [];
   for (const { owners, value } of collectionsOf(whole, at.depth)) {
@@ -51,7 +55,7 @@ function carrierIn(program: Program, whole: Value, at: Pick<Carrier, "variable" 
     if (form === null || !owners.every((owner) => nodes.includes(owner))) return null;
     const [message] = membersOf(value, form);
     if (!(message instanceof Mapping) || message.keys?.every(isString) !== true) continue;
-    const field = (given: string | undefined, isNamed: (name: string) => boolean): Value | null =>
+    const field = (given: string | undefined, isNamed: (name: string) => boolean): TlaValue | null =>
       message.keys!.find(
         (key, n) =>
           isString(key) &&
@@ -65,21 +69,25 @@ function carrierIn(program: Program, whole: Value, at: Pick<Carrier, "variable" 
   return null;
 }
 
-export function formOf(value: Value): Carrier["form"] | null {
+export function formOf(value: TlaValue): Carrier["form"] | null {
   if (value instanceof FiniteSet) return "set";
   if (!(value instanceof Mapping)) return null;
   if (value.keys === null) return "queue";
   return value.values.every((count) => typeof count === "number") ? "bag" : null;
 }
 
-export function collectionsOf(value: Value, depth: number, owners: readonly Value[] = []): Collection[] {
+export function collectionsOf(
+  value: TlaValue,
+  depth: number,
+  owners: readonly TlaValue[] = [],
+): MessageCollection[] {
   if (depth === 0) return [{ owners, value }];
   if (!(value instanceof Mapping)) return [];
   return keysOf(value).flatMap((key, at) => collectionsOf(value.values[at], depth - 1, [...owners, key]));
 }
 
 /** Returns the members of a collection. Those of a bag may have the count 0. */
-export function membersOf(value: Value, form: Carrier["form"]): readonly Value[] {
+export function membersOf(value: TlaValue, form: Carrier["form"]): readonly TlaValue[] {
   if (value instanceof FiniteSet) return value.members;
   if (!(value instanceof Mapping)) return [];
   return form === "bag" ? (value.keys ?? []) : value.values;
@@ -88,9 +96,9 @@ export function membersOf(value: Value, form: Carrier["form"]): readonly Value[]
 /** Returns the sender and the receiver of a message. An end is null if no field names it. */
 export function endsOf(
   { from, to }: Carrier,
-  message: Value,
-): { readonly from: Value | null; readonly to: Value | null } {
-  const end = (field: Value | null): Value | null => {
+  message: TlaValue,
+): { readonly from: TlaValue | null; readonly to: TlaValue | null } {
+  const end = (field: TlaValue | null): TlaValue | null => {
     const at = field !== null && message instanceof Mapping ? (message.keys?.indexOf(field) ?? -1) : -1;
     const value = at < 0 ? null : (message as Mapping).values[at];
     return value !== null && isId(value) ? value : null;

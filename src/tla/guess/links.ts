@@ -1,32 +1,32 @@
 /** Finds the sender and the receiver of a message from its fields, and from the indexes of its collection. */
 import { cached } from "../../base/maps.ts";
-import { predecessorOf, type Values } from "../model/sample.ts";
+import { predecessorOf, type VariableValues } from "../model/sample.ts";
 import { profileOf } from "../model/sampling-profile.ts";
 import type { Program } from "../program.ts";
 import { areSame, same } from "../values/order.ts";
-import { keysOf, Mapping, type Value } from "../values/value.ts";
+import { keysOf, Mapping, type TlaValue } from "../values/value.ts";
 import { type Carrier, carriersOf, endsOf } from "./carriers.ts";
 import { guessedNodes } from "./nodes.ts";
 import { type Copy, entriesOf, trafficOf } from "./traffic.ts";
 
-export type End = "from" | "to";
+export type LinkEnd = "from" | "to";
 
-export interface Link {
-  readonly from: Value | null;
-  readonly to: Value;
+export interface MessageEnds {
+  readonly from: TlaValue | null;
+  readonly to: TlaValue;
 }
 
-const known = new WeakMap<Carrier, { readonly indexes: readonly End[] | null }>();
+const known = new WeakMap<Carrier, { readonly indexes: readonly LinkEnd[] | null }>();
 
 /** Returns the end that each index of a carrier gives; null if the sampled states do not show it. */
-export function indexesOf(program: Program, carrier: Carrier): readonly End[] | null {
+export function indexesOf(program: Program, carrier: Carrier): readonly LinkEnd[] | null {
   if (carrier.depth === 0) return [];
   const guess = carrier.from !== null || carrier.to !== null ? indexesByFields : indexesByActors;
   return cached(known, carrier, () => ({ indexes: guess(program, carrier) })).indexes;
 }
 
 /** Returns null if the receiver is unknown, or if a field contradicts the collection that holds the message. */
-export function linkOf(program: Program, carrier: Carrier, { message, owners }: Copy): Link | null {
+export function linkOf(program: Program, carrier: Carrier, { message, owners }: Copy): MessageEnds | null {
   const indexes = indexesOf(program, carrier);
   if (indexes === null) return null;
   const ends = { ...endsOf(carrier, message) };
@@ -38,9 +38,9 @@ export function linkOf(program: Program, carrier: Carrier, { message, owners }: 
 }
 
 /** Returns the nodes whose entries differ between two states. The entries of carriers do not count. */
-export function changedNodes(program: Program, before: Values, after: Values): Value[] {
+export function changedNodes(program: Program, before: VariableValues, after: VariableValues): TlaValue[] {
   const nodes = guessedNodes(program);
-  const isByNode = (value: Value): value is Mapping =>
+  const isByNode = (value: TlaValue): value is Mapping =>
     value instanceof Mapping && areSame(keysOf(value), nodes);
   const variables = program.variables.filter((one) =>
     carriersOf(program).every(({ variable }) => variable !== one),
@@ -54,11 +54,11 @@ export function changedNodes(program: Program, before: Values, after: Values): V
 }
 
 /** Chooses the order of indexes that agrees with the fields of more sampled messages. */
-function indexesByFields(program: Program, carrier: Carrier): readonly End[] | null {
+function indexesByFields(program: Program, carrier: Carrier): readonly LinkEnd[] | null {
   const entries = profileOf(program).sample.flatMap((state) =>
     entriesOf(carrier, state[carrier.variable.index]),
   );
-  const agreeing = (at: number, end: End): number =>
+  const agreeing = (at: number, end: LinkEnd): number =>
     entries.filter(({ message, owners }) => endsOf(carrier, message)[end] === owners[at]).length;
   if (carrier.depth === 1) {
     const isOutbox =
@@ -73,7 +73,7 @@ function indexesByFields(program: Program, carrier: Carrier): readonly End[] | n
  * Looks at the sampled steps that change one node: a sender appends, and a receiver removes. All appends must agree.
  * Only most removals must, because a crash may also clear the queues that its node has filled.
  */
-function indexesByActors(program: Program, carrier: Carrier): readonly End[] | null {
+function indexesByActors(program: Program, carrier: Carrier): readonly LinkEnd[] | null {
   const [appends, removals] = [0, 0].map(() => [0, 0]);
   const { index } = carrier.variable;
   for (const after of profileOf(program).sample) {
@@ -92,6 +92,6 @@ function indexesByActors(program: Program, carrier: Carrier): readonly End[] | n
   return senders.length === 1 ? withSenderAt(senders[0]) : null;
 }
 
-function withSenderAt(index: number): readonly End[] {
+function withSenderAt(index: number): readonly LinkEnd[] {
   return index === 0 ? ["from", "to"] : ["to", "from"];
 }

@@ -3,15 +3,15 @@ import { cached } from "../../base/maps.ts";
 import { profileOf } from "../model/sampling-profile.ts";
 import type { Program } from "../program.ts";
 import { areSame } from "../values/order.ts";
-import { Atom, isModelValue, isString, keysOf, Mapping, type Value } from "../values/value.ts";
+import { Atom, isModelValue, isString, keysOf, Mapping, type TlaValue } from "../values/value.ts";
 
 /** A larger domain is more likely a range of slots or keys. */
 const NODES_MAX = 16;
 
-const known = new WeakMap<Program, readonly Value[]>();
+const known = new WeakMap<Program, readonly TlaValue[]>();
 
 /** Returns the model values, strings or numbers that are the domain of the most variables; none if there are none. */
-export function guessedNodes(program: Program): readonly Value[] {
+export function guessedNodes(program: Program): readonly TlaValue[] {
   return cached(known, program, () => {
     const { sample } = profileOf(program);
     const domains = program.variables.flatMap(({ index }) => {
@@ -19,14 +19,14 @@ export function guessedNodes(program: Program): readonly Value[] {
       return domain === null ? [] : [domain];
     });
     // Of two equally common domains, prefer model values.
-    const scoreOf = (domain: readonly Value[]): number =>
+    const scoreOf = (domain: readonly TlaValue[]): number =>
       2 * domains.filter((other) => areSame(other, domain)).length + (domain.every(isModelValue) ? 1 : 0);
     return domains.toSorted((a, b) => scoreOf(b) - scoreOf(a))[0] ?? [];
   });
 }
 
 /** Returns the domain that all values of a variable share, if its members could be nodes. */
-function fixedDomain(values: readonly Value[]): readonly Value[] | null {
+function fixedDomain(values: readonly TlaValue[]): readonly TlaValue[] | null {
   const [first] = values;
   if (!(first instanceof Mapping)) return null;
   const keys = keysOf(first);
@@ -36,11 +36,11 @@ function fixedDomain(values: readonly Value[]): readonly Value[] | null {
   return values.every((value) => value instanceof Mapping && areSame(keysOf(value), keys)) ? keys : null;
 }
 
-export function isId(value: Value): boolean {
+export function isId(value: TlaValue): boolean {
   return typeof value === "number" || value instanceof Atom;
 }
 
 /** Returns the name of a node in reports. */
-export function nameOfNode(node: Value): string {
+export function nameOfNode(node: TlaValue): string {
   return node instanceof Atom ? node.text : String(node);
 }

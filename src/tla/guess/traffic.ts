@@ -2,16 +2,16 @@
 
 import { unmatched } from "../../base/maps.ts";
 import { areSame, same } from "../values/order.ts";
-import { Mapping, type Value } from "../values/value.ts";
-import { type Carrier, type Collection, collectionsOf, formOf, membersOf } from "./carriers.ts";
+import { Mapping, type TlaValue } from "../values/value.ts";
+import { type Carrier, collectionsOf, formOf, type MessageCollection, membersOf } from "./carriers.ts";
 
 /** One copy of a message, and the nodes that select its collection. */
 export interface Copy {
-  readonly message: Value;
-  readonly owners: readonly Value[];
+  readonly message: TlaValue;
+  readonly owners: readonly TlaValue[];
 }
 
-export interface Traffic {
+export interface NetworkDelta {
   readonly added: readonly Copy[];
   readonly removed: readonly Copy[];
 }
@@ -20,7 +20,7 @@ export interface Traffic {
 const COPIES_MAX = 100;
 
 /** Returns null if the change is more than messages that were added or removed. */
-export function trafficOf({ form, depth }: Carrier, before: Value, after: Value): Traffic | null {
+export function trafficOf({ form, depth }: Carrier, before: TlaValue, after: TlaValue): NetworkDelta | null {
   const [old, now] = [before, after].map((value) => collectionsOf(value, depth));
   if (old.length !== now.length || old.some(({ owners }, at) => !areSame(owners, now[at].owners)))
     return null;
@@ -39,55 +39,55 @@ export function trafficOf({ form, depth }: Carrier, before: Value, after: Value)
 }
 
 /** Lists the members of all collections of a network. Those of a bag may have the count 0. */
-export function entriesOf({ form, depth }: Carrier, network: Value): Copy[] {
+export function entriesOf({ form, depth }: Carrier, network: TlaValue): Copy[] {
   return collectionsOf(network, depth).flatMap(({ owners, value }) =>
     membersOf(value, form).map((message) => ({ message, owners })),
   );
 }
 
-export function hasCopy({ form, depth }: Carrier, network: Value, { message, owners }: Copy): boolean {
+export function hasCopy({ form, depth }: Carrier, network: TlaValue, { message, owners }: Copy): boolean {
   return collectionsOf(network, depth).some(
     (one) => areSame(one.owners, owners) && copiesIn(one, form)?.some((copy) => same(copy, message)),
   );
 }
 
 /** Whether a bag has a key with the count 0. */
-export function hasSpentKey({ form, depth }: Carrier, network: Value): boolean {
+export function hasSpentKey({ form, depth }: Carrier, network: TlaValue): boolean {
   return form === "bag" && collectionsOf(network, depth).some(({ value }) => spentKeysOf(value).length > 0);
 }
 
-function spentKeysOf(bag: Value): Value[] {
+function spentKeysOf(bag: TlaValue): TlaValue[] {
   return membersOf(bag, "bag").filter((_, at) => (bag as Mapping).values[at] === 0);
 }
 
 /** Whether a key with the count 0 enters or leaves a bag. No message shows that. */
-function changesSpentKeys(before: Value, after: Value): boolean {
-  const lacksSome = (bag: Value, other: Value): boolean =>
+function changesSpentKeys(before: TlaValue, after: TlaValue): boolean {
+  const lacksSome = (bag: TlaValue, other: TlaValue): boolean =>
     without(spentKeysOf(other), membersOf(bag, "bag")).length > 0;
   return lacksSome(before, after) || lacksSome(after, before);
 }
 
-function copiesIn({ value }: Collection, form: Carrier["form"]): readonly Value[] | null {
+function copiesIn({ value }: MessageCollection, form: Carrier["form"]): readonly TlaValue[] | null {
   const isEmptyBag = form === "bag" && value instanceof Mapping && value.values.length === 0;
   if (!isEmptyBag && formOf(value) !== form) return null;
   const members = membersOf(value, form);
   if (form !== "bag" || !(value instanceof Mapping)) return members;
   const counts = value.values;
   if (!counts.every((count) => typeof count === "number" && count >= 0 && count <= COPIES_MAX)) return null;
-  return members.flatMap((message, at) => Array<Value>(counts[at] as number).fill(message));
+  return members.flatMap((message, at) => Array<TlaValue>(counts[at] as number).fill(message));
 }
 
 /**
  * Returns the fewest messages that left the front of a queue, and those that were then appended. Returns null if a
  * message is among both, because the step then reordered the queue or changed it elsewhere.
  */
-function queueChange(was: readonly Value[], is: readonly Value[]): Value[][] | null {
+function queueChange(was: readonly TlaValue[], is: readonly TlaValue[]): TlaValue[][] | null {
   let count = 0;
   while (!areSame(was.slice(count), is.slice(0, was.length - count))) count++;
   const [gone, come] = [was.slice(0, count), is.slice(was.length - count)];
   return without(gone, come).length === gone.length ? [gone, come] : null;
 }
 
-function without(all: readonly Value[], others: readonly Value[]): Value[] {
+function without(all: readonly TlaValue[], others: readonly TlaValue[]): TlaValue[] {
   return unmatched(all, others, same);
 }

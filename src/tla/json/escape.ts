@@ -5,18 +5,18 @@
 import { cached } from "../../base/maps.ts";
 import { specScope } from "../../base/spec-scope.ts";
 import { childrenOf, isOperation, type Local, type Term } from "../terms/term.ts";
-import { keysOf, Mapping, type Value } from "../values/value.ts";
+import { keysOf, Mapping, type TlaValue } from "../values/value.ts";
 import { EMPTY_OBJECT } from "./text.ts";
 
 /** Stands for any record or tuple that the spec builds around an empty object. */
 const WRAPPED = specScope.object(() => new Mapping(null, [EMPTY_OBJECT]));
 
-export class Escapes {
+export class EscapeAnalysis {
   /** For a term or a parameter: the terms and parameters that may have its value. */
   readonly #copies = new Map<Term | Local, (Term | Local)[]>();
   /** For a term: the terms that compute something from its value. */
   readonly #users = new Map<Term | Local, Term[]>();
-  readonly #followed = new Map<Term | Local, Set<Value>>();
+  readonly #followed = new Map<Term | Local, Set<TlaValue>>();
 
   /** `terms` are all terms of the spec. */
   constructor(terms: readonly Term[]) {
@@ -24,8 +24,8 @@ export class Escapes {
   }
 
   /** Whether an empty object escapes if `source` has the value `data`. Do not ask again after the answer true. */
-  from(source: Term | Local, data: Value): boolean {
-    const followed = cached(this.#followed, source, () => new Set<Value>());
+  from(source: Term | Local, data: TlaValue): boolean {
+    const followed = cached(this.#followed, source, () => new Set<TlaValue>());
     if (followed.has(data) || !hasEmptyObject(data)) return false;
     followed.add(data);
     return (
@@ -59,6 +59,6 @@ export class Escapes {
   }
 }
 
-function hasEmptyObject(value: Value): value is Mapping {
+function hasEmptyObject(value: TlaValue): value is Mapping {
   return value === EMPTY_OBJECT || (value instanceof Mapping && value.values.some(hasEmptyObject));
 }

@@ -1,13 +1,13 @@
-/** Derives from an expression how TLC represents its value. See `Origin` in library/native.ts. */
-import type { Origin } from "../library/native.ts";
+/** Derives from an expression how TLC represents its value. See `TlcRepresentation` in library/native.ts. */
+import type { TlcRepresentation } from "../library/native.ts";
 import { armsOf, isFunctionTerm } from "../terms/forms.ts";
 import { isFixed, LEVEL, levelOf } from "../terms/level.ts";
 import { unfold } from "../terms/substitute.ts";
 import { isOperation, type Term, type TermOf, termsIn } from "../terms/term.ts";
 
-export const UNKNOWN: Origin = { form: "unknown", part: () => UNKNOWN };
-const FILE: Origin = { form: "file", part: () => FILE };
-const COMPUTED: Origin = { form: "computed", part: () => COMPUTED };
+export const UNKNOWN: TlcRepresentation = { form: "unknown", part: () => UNKNOWN };
+const FILE: TlcRepresentation = { form: "file", part: () => FILE };
+const COMPUTED: TlcRepresentation = { form: "computed", part: () => COMPUTED };
 
 const TUPLE_OPERATORS = new Set(["Append", "Tail", "SubSeq", "SelectSeq", "\\o"]);
 const FUNCTION_OPERATORS = new Set([":>", "@@"]);
@@ -20,14 +20,14 @@ export function readsJson(term: Term): boolean {
 }
 
 /** `isSorted` is set inside a constant definition. TLC computes those in advance, and sorts their records. */
-export function originOf(term: Term, isSorted = false, depth = 0): Origin {
+export function originOf(term: Term, isSorted = false, depth = 0): TlcRepresentation {
   if (depth > DEPTH_MAX) return UNKNOWN;
   const meaning = unfold(term);
   if (meaning !== null) {
     const isConstant = term.kind === "call" && term.args.length === 0 && levelOf(term) === LEVEL.constant;
     return originOf(meaning, isSorted || isConstant, depth);
   }
-  const of = (inner: Term): Origin => originOf(inner, isSorted, depth + 1);
+  const of = (inner: Term): TlcRepresentation => originOf(inner, isSorted, depth + 1);
   if (readsJson(term)) return FILE;
   if (isOperation(term, "record")) return recordOrigin(term, of, isSorted);
   if (isOperation(term, "tuple")) {
@@ -49,7 +49,11 @@ export function originOf(term: Term, isSorted = false, depth = 0): Origin {
   return form === "tuple" || form === "function" ? { form, part: () => opaque } : opaque;
 }
 
-function recordOrigin(record: TermOf<"operator">, of: (inner: Term) => Origin, isSorted: boolean): Origin {
+function recordOrigin(
+  record: TermOf<"operator">,
+  of: (inner: Term) => TlcRepresentation,
+  isSorted: boolean,
+): TlcRepresentation {
   const parts = new Map(armsOf(record).arms.map(([key, one]) => [(key as TermOf<"value">).value, of(one)]));
   return {
     form: "computed",
@@ -58,13 +62,13 @@ function recordOrigin(record: TermOf<"operator">, of: (inner: Term) => Origin, i
   };
 }
 
-function nativeForm(term: Term): Origin["form"] {
+function nativeForm(term: Term): TlcRepresentation["form"] {
   const name = term.kind === "native" ? term.native.name : "";
   if (TUPLE_OPERATORS.has(name)) return "tuple";
   return FUNCTION_OPERATORS.has(name) ? "function" : "unknown";
 }
 
-function either(one: Origin, other: Origin): Origin {
+function either(one: TlcRepresentation, other: TlcRepresentation): TlcRepresentation {
   return {
     form: one.form === other.form ? one.form : "unknown",
     part: (key) => either(one.part(key), other.part(key)),

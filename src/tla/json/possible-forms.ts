@@ -10,11 +10,11 @@ import { isFunctionTerm } from "../terms/forms.ts";
 import { isFixed } from "../terms/level.ts";
 import { refusalOf } from "../terms/supported.ts";
 import { isOperation, type Term, termsIn } from "../terms/term.ts";
-import { FiniteSet, type Value } from "../values/value.ts";
-import { Escapes } from "./escape.ts";
+import { FiniteSet, type TlaValue } from "../values/value.ts";
+import { EscapeAnalysis } from "./escape.ts";
 import { readsJson } from "./origin.ts";
 
-type Evaluate = (constant: Term) => Value | null;
+type Evaluate = (constant: Term) => TlaValue | null;
 
 /** These modules and operators create sequences only as tuples. */
 const TUPLE_MODULES = new Set(["Naturals", "Integers", "Sequences", "FiniteSets", "Json"]);
@@ -24,7 +24,7 @@ const TUPLE_OPERATORS = new Set([
   ...[...GETTERS].flatMap(([key, { name }]) => (key.startsWith("all") ? [] : name)),
 ]);
 
-export function possibleForms(formulas: () => Term[], constant: (term: Term) => Value): PossibleForms {
+export function possibleForms(formulas: () => Term[], constant: (term: Term) => TlaValue): PossibleForms {
   const evaluate: Evaluate = (term) => (refusalOf(term) ? null : attempt(() => constant(term), null));
   const anywhere = (test: (terms: readonly Term[]) => boolean): (() => boolean) => {
     let answer: boolean | undefined;
@@ -45,11 +45,11 @@ export function possibleForms(formulas: () => Term[], constant: (term: Term) => 
 }
 
 function mayUseEmptyObject(terms: readonly Term[], evaluate: Evaluate): boolean {
-  let escapes: Escapes | undefined;
+  let escapes: EscapeAnalysis | undefined;
   return terms.some((term) => {
     if (term.kind !== "call" || !readsJson(term.definition.body)) return false;
     const content = term.args.every(isFixed) ? evaluate(term) : null;
-    escapes ??= new Escapes(terms);
+    escapes ??= new EscapeAnalysis(terms);
     return content === null || escapes.from(term, content);
   });
 }

@@ -1,7 +1,7 @@
 /**
  * Writes values as JSON, as TLC does. Equal values can have different texts in TLC: an empty object from a file stays
  * `{}`, and ToJsonObject distinguishes a tuple from a function on 1..n. dscheck's states keep no such difference, so
- * the text follows from the value's Origin. If the origin leaves it open, the check gets a note.
+ * the text follows from the value's TlcRepresentation. If the origin leaves it open, the check gets a note.
  * An empty sequence is then written as `[]`, and a sequence in ToJsonObject as a tuple. A key that TLC can print in
  * several ways, such as `1..2`, gets a note too.
  *
@@ -10,11 +10,11 @@
 
 import { specScope } from "../../base/spec-scope.ts";
 import { note } from "../../spec/notes.ts";
-import type { Host, Origin, PlacedOrigin } from "../library/native.ts";
+import type { Host, PlacedOrigin, TlcRepresentation } from "../library/native.ts";
 import { hasOpenPart } from "../library/to-string.ts";
 import { positionOf } from "../values/functions.ts";
 import { textOf } from "../values/text.ts";
-import { Atom, FiniteSet, isString, Mapping, type Value } from "../values/value.ts";
+import { Atom, FiniteSet, isString, Mapping, type TlaValue } from "../values/value.ts";
 import { UNKNOWN } from "./origin.ts";
 
 /** The value of `{}` in a file. It equals `<<>>`, and keeps its identity only until it is stored in a state or set. */
@@ -42,7 +42,7 @@ export class JsonWriter {
   }
 
   /** Sets become arrays, and model values become strings. Keys other than strings use TLA+ notation. */
-  text(value: Value, origin: Origin): string {
+  text(value: TlaValue, origin: TlcRepresentation): string {
     if (value instanceof Atom) return quoted(value.text);
     if (typeof value !== "object") return String(value);
     if (value instanceof FiniteSet) {
@@ -60,19 +60,19 @@ export class JsonWriter {
   }
 
   /** `origin` is that of the whole sequence. */
-  items(items: readonly Value[], origin: Origin): string[] {
+  items(items: readonly TlaValue[], origin: TlcRepresentation): string[] {
     return items.map((item, at) => this.text(item, origin.part(at + 1)));
   }
 
   /** Implements ToJsonObject, which numbers the items of a tuple from 0. */
-  object(value: Mapping, origin: Origin): string {
+  object(value: Mapping, origin: TlcRepresentation): string {
     if (value.keys !== null || origin.form === "function") return this.text(value, origin);
     const isTuple = origin.form === "tuple" || origin.form === "file";
     if (!isTuple && this.#host.forms.mayHaveFunctionSequence()) this.#noteOpen("sequence");
     return `{${this.items(value.values, origin).map((text, at) => `"${at}":${text}`)}}`;
   }
 
-  #empty(value: Mapping, { form }: Origin): string {
+  #empty(value: Mapping, { form }: TlcRepresentation): string {
     if (form !== "file" && form !== "unknown") return "[]";
     const isObject = value === EMPTY_OBJECT;
     if (form === "file") return isObject ? "{}" : "[]";

@@ -4,18 +4,18 @@ import { armsOf } from "../terms/forms.ts";
 import { capturedBy, factsOf, LEVEL } from "../terms/level.ts";
 import { unfolded } from "../terms/substitute.ts";
 import { childrenOf, isOperation, type Local, type Term, type TermOf } from "../terms/term.ts";
-import { force, type Result } from "../values/lazy.ts";
+import { force, type LazyValue } from "../values/lazy.ts";
 import { same } from "../values/order.ts";
-import type { Value } from "../values/value.ts";
+import type { TlaValue } from "../values/value.ts";
 
 /** The most members for which all orders are tried. Trying n members takes n * 2^(n-1) steps. */
 export const TRIED_MAX = 12;
 
 /** Whether folding `all` gives the same result in every order. Also false if there are too many members to try. */
 export function agreesInAnyOrder(
-  all: readonly Value[],
-  base: Result,
-  step: (total: Result, member: Value) => Result,
+  all: readonly TlaValue[],
+  base: LazyValue,
+  step: (total: LazyValue, member: TlaValue) => LazyValue,
 ): boolean {
   if (all.length < 2) return true;
   if (all.length > TRIED_MAX) return false;

@@ -1,28 +1,30 @@
 /** The modules Apalache and Variants, as TLC evaluates them. The hints for Apalache have no effect. */
-import { fail, type Place } from "../errors.ts";
+
+import type { SourceLocation } from "../../spec/call-site.ts";
+import { fail } from "../errors.ts";
 import { operation, type Term } from "../terms/term.ts";
 import { apply, asMapping, domain, fromEntries, itemsOf, lookUp, tabulate } from "../values/functions.ts";
-import { expected, force, integer, type Result } from "../values/lazy.ts";
+import { expected, force, integer, type LazyValue } from "../values/lazy.ts";
 import { expectFirst, expectOrder, mayBeOpen } from "../values/open-order.ts";
 import { same, setOf } from "../values/order.ts";
 import { Interval, members } from "../values/sets.ts";
-import { EMPTY_SET, mappingOf, type Value } from "../values/value.ts";
+import { EMPTY_SET, mappingOf, type TlaValue } from "../values/value.ts";
 import { agreesInAnyOrder } from "./any-order.ts";
 import { type Callback, type Host, type LibraryModule, taking } from "./native.ts";
 import { fromLeft } from "./sequences.ts";
 
 /** An operator that expands to a term, like a macro. Its arguments may be actions, or may stay unevaluated. */
-export interface Form {
+export interface MacroOperator {
   readonly arities: readonly number[];
-  readonly termOf: (args: readonly Term[], place: Place) => Term;
+  readonly termOf: (args: readonly Term[], place: SourceLocation) => Term;
 }
 
 export interface ModuleWithForms extends LibraryModule {
-  readonly forms?: Readonly<Record<string, Form>>;
+  readonly forms?: Readonly<Record<string, MacroOperator>>;
 }
 
 /** Returns `CHOOSE x \in set : TRUE`. */
-function firstOf(host: Host, operator: string, set: Result): Value {
+function firstOf(host: Host, operator: string, set: LazyValue): TlaValue {
   const all = members(set);
   const first = all[0] ?? fail(`${operator} cannot be applied to an empty set or function`);
   host.readsOrder(all);
@@ -30,17 +32,17 @@ function firstOf(host: Host, operator: string, set: Result): Value {
   return first;
 }
 
-function foldSet(this: Host, op: Callback, base: Result, set: Result, commutes: boolean): Result {
+function foldSet(this: Host, op: Callback, base: LazyValue, set: LazyValue, commutes: boolean): LazyValue {
   const all = members(set);
-  const step = (total: Result, member: Value): Result => op(total, member);
+  const step = (total: LazyValue, member: TlaValue): LazyValue => op(total, member);
   this.readsOrder(all);
   const result = all.reduce(step, base);
   if (!commutes) expectOrder("an ApaFoldSet", this.names, set, () => agreesInAnyOrder(all, base, step));
   return result;
 }
 
-function setAsFunction(this: Host, set: Result): Result {
-  const groups: [key: Value, values: Value[]][] = [];
+function setAsFunction(this: Host, set: LazyValue): LazyValue {
+  const groups: [key: TlaValue, values: TlaValue[]][] = [];
   // Members are sorted, so pairs with the same key are adjacent.
   for (const pair of members(set)) {
     const [key, value] = itemsOf(pair).length === 2 ? itemsOf(pair) : expected("a pair", pair);
@@ -51,7 +53,7 @@ function setAsFunction(this: Host, set: Result): Result {
   return fromEntries(groups.map(([key, values]) => [key, firstOf(this, "SetAsFun", setOf(values))]));
 }
 
-const HINT: Form = { arities: [0], termOf: ([hinted]) => hinted };
+const HINT: MacroOperator = { arities: [0], termOf: ([hinted]) => hinted };
 
 export const Apalache: ModuleWithForms = {
   forms: {
@@ -95,7 +97,9 @@ export const Variants: ModuleWithForms = {
     Variant: (tag, value) => mappingOf([force(tag)], [force(value)]),
     VariantGetUnsafe: (tag, variant) => apply(variant, force(tag)),
     VariantFilter: (tag, set) =>
-      setOf(members(set).flatMap((one) => (lookUp(asMapping(one), force(tag)) as Value | undefined) ?? [])),
+      setOf(
+        members(set).flatMap((one) => (lookUp(asMapping(one), force(tag)) as TlaValue | undefined) ?? []),
+      ),
     UNIT() {
       return this.names.string("U_OF_UNIT");
     },

@@ -1,39 +1,39 @@
 /** The modules Bags and BagsExt. Updates go key by key, so they read only the affected parts of a split variable. */
 import { BeyondLimits } from "../errors.ts";
 import { asMapping, domain, entriesOf, fromEntries, lookUp, put, tabulate } from "../values/functions.ts";
-import { expected, force, integer, LazyFunction, type Result } from "../values/lazy.ts";
+import { expected, force, integer, LazyFunction, type LazyValue } from "../values/lazy.ts";
 import { expectOrder } from "../values/open-order.ts";
 import { setOf } from "../values/order.ts";
 import { Interval, members } from "../values/sets.ts";
 import { Product } from "../values/spaces.ts";
-import { EMPTY_TUPLE, keysOf, type Value } from "../values/value.ts";
+import { EMPTY_TUPLE, keysOf, type TlaValue } from "../values/value.ts";
 import { agreesInAnyOrder, TRIED_MAX } from "./any-order.ts";
 import { product, sum } from "./folds.ts";
 import { type Callback, type LibraryModule, taking } from "./native.ts";
 import { fitting } from "./numbers.ts";
 
-type Counts = readonly (readonly [Value, number])[];
+type Counts = readonly (readonly [TlaValue, number])[];
 
-function countsOf(bag: Result): Counts {
+function countsOf(bag: LazyValue): Counts {
   return entriesOf(asMapping(bag)).map(([member, count]) => [member, integer(count)]);
 }
 
-function copiesIn(member: Result, bag: Result): number {
+function copiesIn(member: LazyValue, bag: LazyValue): number {
   return integer(lookUp(bag, force(member)) ?? 0);
 }
 
-export function bagOf(counts: Counts, start: Result = EMPTY_TUPLE): Result {
+export function bagOf(counts: Counts, start: LazyValue = EMPTY_TUPLE): LazyValue {
   return counts.reduce(
     (bag, [member, count]) => put(bag, member, fitting(copiesIn(member, bag) + count)),
     start,
   );
 }
 
-function positive(counts: Counts): Value {
+function positive(counts: Counts): TlaValue {
   return fromEntries(counts.filter(([, count]) => count > 0));
 }
 
-function listed(bag: Result): Value[] {
+function listed(bag: LazyValue): TlaValue[] {
   return countsOf(bag).flatMap(([member, count]) => Array.from({ length: count }, () => member));
 }
 
@@ -57,7 +57,7 @@ export const Bags: LibraryModule = {
     "(-)"(a, b) {
       if (!(a instanceof LazyFunction && a.isBag))
         return positive(countsOf(a).map(([member, count]) => [member, count - copiesIn(member, b)]));
-      return countsOf(b).reduce<Result>((bag, [member, count]) => {
+      return countsOf(b).reduce<LazyValue>((bag, [member, count]) => {
         const had = copiesIn(member, bag);
         return put(bag, member, had > Math.max(0, count) ? had - count : undefined);
       }, a);
@@ -72,12 +72,12 @@ export const Bags: LibraryModule = {
   },
 };
 
-function countIn(bag: Result, member: Value): number {
+function countIn(bag: LazyValue, member: TlaValue): number {
   const count = copiesIn(member, bag);
   return count > 0 ? count : expected("a bag", bag);
 }
 
-function withCopies(op: Callback, base: Result, item: Result, count: number): Result {
+function withCopies(op: Callback, base: LazyValue, item: LazyValue, count: number): LazyValue {
   let total = base;
   for (let n = 0; n < count; n++) total = op(total, item);
   return total;
@@ -88,9 +88,9 @@ function withCopies(op: Callback, base: Result, item: Result, count: number): Re
  * bag was built, unless an earlier operation has sorted the bag. So the result is known only if it is the same in every
  * order. A known result therefore cannot break SYMMETRY.
  */
-function foldBag(op: Callback, base: Result, given: Result, commutes: boolean): Result {
+function foldBag(op: Callback, base: LazyValue, given: LazyValue, commutes: boolean): LazyValue {
   const bag = asMapping(given);
-  const step = (before: Result, member: Value): Result =>
+  const step = (before: LazyValue, member: TlaValue): LazyValue =>
     withCopies(op, before, member, countIn(bag, member));
   const all = keysOf(bag);
   const result = all.reduce(step, base);
@@ -115,7 +115,7 @@ export const BagsExt: LibraryModule = {
     // The module's TLA+ definition ignores `choose`, and restarts from `base` for each member.
     MapThenFoldBag: taking([2, 0, 1, 1, 0], function (op, base, f, _choose, given) {
       const bag = asMapping(given);
-      const step = (total: Result, member: Value): Result =>
+      const step = (total: LazyValue, member: TlaValue): LazyValue =>
         op(withCopies(op, base, f(member), countIn(bag, member)), total);
       const all = keysOf(bag);
       this.readsOrder(all);

@@ -2,22 +2,22 @@
 import { messageOf } from "../../spec/errors.ts";
 import { BeyondLimits, fail } from "../errors.ts";
 import { asMapping, entriesOf, fromEntries, itemsOf } from "../values/functions.ts";
-import { expected, type Result, truth } from "../values/lazy.ts";
+import { expected, type LazyValue, truth } from "../values/lazy.ts";
 import { brief, textOf } from "../values/text.ts";
-import { isString, tupleOf, type Value } from "../values/value.ts";
+import { isString, type TlaValue, tupleOf } from "../values/value.ts";
 import {
   type Content,
-  type Entry,
   type Host,
   having,
   type LibraryModule,
+  type NativeDefinition,
   type Plain,
   printing,
 } from "./native.ts";
 
 export const MISSING = "ENOENT";
 
-export function stringOf(value: Result): string {
+export function stringOf(value: LazyValue): string {
   return isString(value) ? value.text : expected("a string", value);
 }
 
@@ -28,14 +28,14 @@ export function unreadable(file: string, code: string): never {
 }
 
 /** Declares an operator that writes a file. `dataAt` is the position of the argument that it writes. */
-export function writing(dataAt: number, run: Plain): Entry {
+export function writing(dataAt: number, run: Plain): NativeDefinition {
   return printing(dataAt, ["write", "ordered"], run);
 }
 
 /** Writes a file, and returns the error code or null. Writes nothing while effects are off, as in a replay. */
 export function tryToWrite(
   { run, files }: Host,
-  name: Result,
+  name: LazyValue,
   text: string,
   options: readonly string[],
 ): string | null {
@@ -43,7 +43,7 @@ export function tryToWrite(
   return run.isLive && !run.skipsWrites ? files.write(file, text, options) : null;
 }
 
-export function write(host: Host, name: Result, text: string, options: readonly string[]): true {
+export function write(host: Host, name: LazyValue, text: string, options: readonly string[]): true {
   const code = tryToWrite(host, name, text, options);
   return (
     code === null ||
@@ -52,7 +52,7 @@ export function write(host: Host, name: Result, text: string, options: readonly 
 }
 
 /** Parses a file's text, memoized per file and format, because a formula may read the file in every state. */
-export function parsed<T extends Value>(
+export function parsed<T extends TlaValue>(
   file: string,
   content: Content,
   form: string,
@@ -71,7 +71,7 @@ function textIn(file: string, content: Content): string {
 }
 
 /** Parses the lines of a file with `parse`. Returns null if the file does not exist. */
-function csvOf<T extends Value>(
+function csvOf<T extends TlaValue>(
   host: Host,
   file: string,
   form: string,
@@ -85,10 +85,10 @@ function csvOf<T extends Value>(
 }
 
 /** As in TLC, the delimiter is a regular expression, quotes have no special meaning, and extra fields are dropped. */
-function readCsv(this: Host, columns: Result, delimiter: Result, name: Result): Result {
+function readCsv(this: Host, columns: LazyValue, delimiter: LazyValue, name: LazyValue): LazyValue {
   const [keys, file] = [itemsOf(columns), stringOf(name)];
   const separator = patternOf(stringOf(delimiter));
-  const recordOf = (line: string, at: number): Value => {
+  const recordOf = (line: string, at: number): TlaValue => {
     if (line === "" && keys.length > 1) fail(`${file}:${at + 1}: the line is empty; remove it`);
     const fields = line.split(separator);
     if (fields.length < keys.length)
@@ -115,7 +115,7 @@ function patternOf(delimiter: string): RegExp {
   );
 }
 
-function countLines(this: Host, name: Result): Result {
+function countLines(this: Host, name: LazyValue): LazyValue {
   const file = stringOf(name);
   const count = (lines: string[]): number => {
     const at = lines.indexOf("");

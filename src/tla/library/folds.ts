@@ -13,7 +13,7 @@ import {
   functionOn,
   tabulate,
 } from "../values/functions.ts";
-import { equals, force, integer, type Result, truth } from "../values/lazy.ts";
+import { equals, force, integer, type LazyValue, truth } from "../values/lazy.ts";
 import { expectFirst, expectOrder, mayBeOpen } from "../values/open-order.ts";
 import { setOf } from "../values/order.ts";
 import {
@@ -33,20 +33,20 @@ import {
 } from "../values/sets.ts";
 import { functionsFrom, Product, subsetsOf } from "../values/spaces.ts";
 import { brief } from "../values/text.ts";
-import { FiniteSet, type Value } from "../values/value.ts";
+import { FiniteSet, type TlaValue } from "../values/value.ts";
 import { agreesInAnyOrder } from "./any-order.ts";
-import { type Callback, type Entry, type Host, type LibraryModule, taking } from "./native.ts";
+import { type Callback, type Host, type LibraryModule, type NativeDefinition, taking } from "./native.ts";
 import { fitting } from "./numbers.ts";
 
-export function sum(numbers: readonly Result[]): number {
+export function sum(numbers: readonly LazyValue[]): number {
   return numbers.reduce<number>((total, one) => fitting(total + integer(one)), 0);
 }
 
-export function product(numbers: readonly Result[]): number {
+export function product(numbers: readonly LazyValue[]): number {
   return numbers.reduce<number>((total, one) => fitting(total * integer(one)), 1);
 }
 
-export function rangeOf(f: Result): FiniteSet {
+export function rangeOf(f: LazyValue): FiniteSet {
   return setOf(asMapping(f).values.slice());
 }
 
@@ -56,14 +56,15 @@ export function rangeOf(f: Result): FiniteSet {
  */
 function folding(
   count: number,
-  partsOf: (...args: Result[]) => [base: Result, set: Result, f?: Result],
-): Entry {
-  function run(this: Host, op: Callback, ...args: Result[]): Result {
+  partsOf: (...args: LazyValue[]) => [base: LazyValue, set: LazyValue, f?: LazyValue],
+): NativeDefinition {
+  function run(this: Host, op: Callback, ...args: LazyValue[]): LazyValue {
     const [base, set, f] = partsOf(...args);
     const all = members(set);
     const commutes = args[count];
     if (!commutes) this.readsOrder(all);
-    const step = (total: Result, one: Value): Result => op(f === undefined ? one : apply(f, one), total);
+    const step = (total: LazyValue, one: TlaValue): LazyValue =>
+      op(f === undefined ? one : apply(f, one), total);
     const result = all.reduce(step, base);
     if (commutes) return result;
     const isHarmless = (): boolean => agreesInAnyOrder(all, base, step);
@@ -98,13 +99,13 @@ export const FiniteSets: LibraryModule = {
 export const Folds: LibraryModule = {
   operators: {
     MapThenFoldSet: taking([2, 0, 1, 1, 0], (op, base, f, choose, set) => {
-      const chosen: Value[] = [];
-      for (let left: Result = force(set); sizeOf(left) > 0;) {
+      const chosen: TlaValue[] = [];
+      for (let left: LazyValue = force(set); sizeOf(left) > 0;) {
         if (chosen.push(force(choose(left))) > sizeOf(set))
           fail("in MapThenFoldSet(op, base, f, choose, S), the result of choose(T) must be a member of T");
         left = difference(left, new FiniteSet(chosen.slice(-1)));
       }
-      return chosen.reduceRight<Result>((total, one) => op(f(one), total), base);
+      return chosen.reduceRight<LazyValue>((total, one) => op(f(one), total), base);
     }),
   },
 };
@@ -123,7 +124,7 @@ export const FiniteSetsExt: LibraryModule = {
     SymDiff: (a, b) => union(difference(a, b), difference(b, a)),
     Quantify: taking([0, 1], (set, test) => members(set).filter((one) => truth(test(one))).length),
     kSubset(size, set) {
-      const subsets: Value[] = [];
+      const subsets: TlaValue[] = [];
       for (const one of subsetsOf(members(set), integer(size), integer(size)))
         expectListable(subsets.push(one));
       return unsorted(new FiniteSet(subsets), "kSubset");
@@ -138,11 +139,11 @@ export const FiniteSetsExt: LibraryModule = {
   },
 };
 
-function isInjective(f: Result): boolean {
+function isInjective(f: LazyValue): boolean {
   return sizeOf(rangeOf(f)) === asMapping(f).values.length;
 }
 
-function inverse(host: Host, f: Result, from: Result, to: Result): Result {
+function inverse(host: Host, f: LazyValue, from: LazyValue, to: LazyValue): LazyValue {
   return tabulate(to, (wanted) => {
     const isTaken = asMapping(f).values.some((value) => equals(value, wanted));
     const keys = members(from).filter((key) => !isTaken || equals(apply(f, key), wanted));

@@ -1,17 +1,17 @@
 /** The modules Graphs, UndirectedGraphs and Relation. A graph is a record with the fields `node` and `edge`. */
 import { apply, asMapping, fromEntries, itemsOf, tabulate } from "../values/functions.ts";
-import { equals, force, type Result, truth } from "../values/lazy.ts";
+import { equals, force, type LazyValue, truth } from "../values/lazy.ts";
 import { search, setOf } from "../values/order.ts";
 import { filter, intersection, isIn, isSubset, members, sizeOf, union } from "../values/sets.ts";
 import { PowerSet, Product, sequencesOf } from "../values/spaces.ts";
-import { EMPTY_SET, FiniteSet, tupleOf, type Value } from "../values/value.ts";
-import { type Entry, type Host, type LibraryModule, taking } from "./native.ts";
+import { EMPTY_SET, FiniteSet, type TlaValue, tupleOf } from "../values/value.ts";
+import { type Host, type LibraryModule, type NativeDefinition, taking } from "./native.ts";
 
 class Links {
-  readonly nodes: readonly Value[];
-  readonly has: (from: Value, to: Value) => boolean;
+  readonly nodes: readonly TlaValue[];
+  readonly has: (from: TlaValue, to: TlaValue) => boolean;
 
-  constructor(nodes: Result, has: Links["has"]) {
+  constructor(nodes: LazyValue, has: Links["has"]) {
     this.nodes = members(nodes);
     this.has = has;
   }
@@ -24,17 +24,17 @@ class Links {
     return new Links(this.set, (from, to) => this.has(to, from));
   }
 
-  next(from: Result): Value[] {
+  next(from: LazyValue): TlaValue[] {
     return this.nodes.filter((to) => this.has(force(from), to));
   }
 
-  beyond(from: Result): FiniteSet {
+  beyond(from: LazyValue): FiniteSet {
     const found = new Set(this.next(from));
     for (const node of found) for (const to of this.next(node)) found.add(to);
     return setOf([...found]);
   }
 
-  reaches(from: Result, to: Result): boolean {
+  reaches(from: LazyValue, to: LazyValue): boolean {
     return search(this.nodes, force(from)) >= 0 && (equals(from, to) || isIn(to, this.beyond(from)));
   }
 
@@ -42,7 +42,7 @@ class Links {
     return this.nodes.every((a) => this.nodes.every((b) => test(a, b)));
   }
 
-  table(test: Links["has"]): Value {
+  table(test: Links["has"]): TlaValue {
     return tabulate(new Product(null, [this.set, this.set]), (pair) =>
       test(itemsOf(pair)[0], itemsOf(pair)[1]),
     );
@@ -50,12 +50,12 @@ class Links {
 }
 
 class Graph extends Links {
-  readonly edges: Result;
+  readonly edges: LazyValue;
   readonly #host: Host;
-  readonly #record: Result;
-  readonly #edge: (ends: Value[]) => Value;
+  readonly #record: LazyValue;
+  readonly #edge: (ends: TlaValue[]) => TlaValue;
 
-  constructor(host: Host, record: Result, edge: (ends: Value[]) => Value) {
+  constructor(host: Host, record: LazyValue, edge: (ends: TlaValue[]) => TlaValue) {
     const edges = apply(record, host.names.string("edge"));
     super(apply(record, host.names.string("node")), (from, to) => isIn(edge([from, to]), edges));
     this.edges = edges;
@@ -70,38 +70,41 @@ class Graph extends Links {
     );
   }
 
-  get subgraphs(): Value[] {
+  get subgraphs(): TlaValue[] {
     return members(new PowerSet(this.set)).flatMap((nodes) =>
       graphsOn(this.#host, nodes, intersection(allEdges(nodes, this.#edge), this.edges)),
     );
   }
 }
 
-function graphOf({ names }: Host, nodes: Result, edges: Result): Value {
+function graphOf({ names }: Host, nodes: LazyValue, edges: LazyValue): TlaValue {
   return fromEntries([
     [names.string("node"), force(nodes)],
     [names.string("edge"), force(edges)],
   ]);
 }
 
-function graphsOn(host: Host, nodes: Result, edges: Result): Value[] {
+function graphsOn(host: Host, nodes: LazyValue, edges: LazyValue): TlaValue[] {
   return members(new PowerSet(edges)).map((some) => graphOf(host, nodes, some));
 }
 
-function allEdges(nodes: Result, edge: (ends: Value[]) => Value): Result {
+function allEdges(nodes: LazyValue, edge: (ends: TlaValue[]) => TlaValue): LazyValue {
   return setOf(members(nodes).flatMap((a) => members(nodes).map((b) => edge([a, b]))));
 }
 
-type OnGraph = (this: Host, graph: Graph, ...others: Result[]) => Result;
+type OnGraph = (this: Host, graph: Graph, ...others: LazyValue[]) => LazyValue;
 
 /**
  * Returns a graph module's operators: those in `own`, which take the graph as their first argument, plus the operators
  * on paths. `edge` builds an edge from its two ends.
  */
-function graphOperators(edge: (ends: Value[]) => Value, own: Record<string, OnGraph>): Record<string, Entry> {
-  const isPath = (g: Graph, path: readonly Value[]): boolean =>
+function graphOperators(
+  edge: (ends: TlaValue[]) => TlaValue,
+  own: Record<string, OnGraph>,
+): Record<string, NativeDefinition> {
+  const isPath = (g: Graph, path: readonly TlaValue[]): boolean =>
     path.length > 0 && path.slice(1).every((to, at) => g.has(path[at], to));
-  const from = (g: Graph, path: readonly Value[]): Value[] => [
+  const from = (g: Graph, path: readonly TlaValue[]): TlaValue[] => [
     tupleOf(path),
     ...g.next(path.at(-1)!).flatMap((to) => (path.includes(to) ? [] : from(g, [...path, to]))),
   ];
@@ -110,7 +113,7 @@ function graphOperators(edge: (ends: Value[]) => Value, own: Record<string, OnGr
     Path: (g) => filter(sequencesOf(g.set), (path) => isPath(g, itemsOf(path))),
     SimplePath: (g) => setOf(g.nodes.flatMap((node) => from(g, [node]))),
   };
-  const entryOf = (run: OnGraph): Entry =>
+  const entryOf = (run: OnGraph): NativeDefinition =>
     taking(Array<0>(run.length).fill(0), function (graph, ...others) {
       return run.call(this, new Graph(this, graph, edge), ...others);
     });
@@ -218,7 +221,7 @@ const KINDS_OF_RELATIONS: Readonly<Record<string, readonly ((r: Links) => boolea
   IsStrictlyTotallyOrdered: [isIrreflexive, isOrder, isTotal],
 };
 
-function onRelation(run: (r: Links) => Result): Entry {
+function onRelation(run: (r: Links) => LazyValue): NativeDefinition {
   return (table, set) => run(new Links(set, (a, b) => truth(apply(table, tupleOf([a, b])))));
 }
 

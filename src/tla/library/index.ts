@@ -1,9 +1,9 @@
 /** The built-in modules, which need no file: the standard modules, the community modules, and the modules of TLAPS. */
 
-import type { Place } from "../errors.ts";
+import type { SourceLocation } from "../../spec/call-site.ts";
 import type { ModuleSyntax } from "../syntax/tree.ts";
 import { type Definition, type Local, newLocal, type Term, use } from "../terms/term.ts";
-import { Apalache, type Form, type ModuleWithForms, Variants } from "./apalache.ts";
+import { Apalache, type MacroOperator, type ModuleWithForms, Variants } from "./apalache.ts";
 import { Bags, BagsExt } from "./bags.ts";
 import { CSV } from "./files.ts";
 import { FiniteSets, FiniteSetsExt, Folds, Functions } from "./folds.ts";
@@ -62,7 +62,7 @@ export const LIBRARY: ReadonlyMap<string, ModuleWithForms> = new Map(
 
 type Refused = Omit<Native, "run"> & { readonly remedy: string };
 
-type Operator = Native | Refused | (Form & { readonly name: string });
+type Operator = Native | Refused | (MacroOperator & { readonly name: string });
 
 function operatorsOf(module: string): Operator[] {
   const { operators = {}, forms = {}, refused = {} } = LIBRARY.get(module) ?? {};
@@ -83,7 +83,7 @@ function operatorsOf(module: string): Operator[] {
   ];
 }
 
-function bodyOf(operator: Operator, parameters: readonly Local[], place: Place): Term {
+function bodyOf(operator: Operator, parameters: readonly Local[], place: SourceLocation): Term {
   // terms/answers.ts looks for the text "this use of ..." to find these operators and translate their supported uses.
   const construct = operator.name.replace(/^(TLCGet|TLCSet|IOEnv)$/, "this use of $1");
   if ("remedy" in operator) return { kind: "unsupported", construct, remedy: operator.remedy, place };
@@ -93,7 +93,7 @@ function bodyOf(operator: Operator, parameters: readonly Local[], place: Place):
     : { kind: "native", native: operator, args, place };
 }
 
-export function definitionsOf(module: string, place: Place): Definition[] {
+export function definitionsOf(module: string, place: SourceLocation): Definition[] {
   return operatorsOf(module).map((operator) => {
     const parameters = operator.arities.map((arity) => newLocal("_", "parameter", arity));
     return { name: operator.name, place, parameters, body: bodyOf(operator, parameters, place) };
@@ -108,7 +108,7 @@ export function overrideOf(
   module: ModuleSyntax,
   name: string,
   parameters: readonly Local[],
-  place: Place,
+  place: SourceLocation,
 ): Term | null {
   const all = operatorsOf(module.name);
   const operator = all.find((one) => one.name === name);

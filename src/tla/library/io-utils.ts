@@ -1,8 +1,8 @@
 /** The module IOUtils. Operators on text files return errors in their result, with TLC's wording. */
 import { BeyondLimits } from "../errors.ts";
 import { apply, fromEntries, itemsOf } from "../values/functions.ts";
-import { integer, type Result } from "../values/lazy.ts";
-import type { Value } from "../values/value.ts";
+import { integer, type LazyValue } from "../values/lazy.ts";
+import type { TlaValue } from "../values/value.ts";
 import { MISSING, stringOf, tryToWrite, write } from "./files.ts";
 import { jsonLines, writingJson } from "./json.ts";
 import { type Host, having, type LibraryModule, type PlacedOrigin } from "./native.ts";
@@ -10,7 +10,7 @@ import { atoi } from "./numbers.ts";
 
 const OPEN_OPTIONS = ["WRITE", "CREATE", "CREATE_NEW", "APPEND", "TRUNCATE_EXISTING", "SYNC", "DSYNC"];
 
-function option(host: Host, options: Result, name: string, known: readonly string[]): string {
+function option(host: Host, options: LazyValue, name: string, known: readonly string[]): string {
   return among(known, name, stringOf(apply(options, host.names.string(name))));
 }
 
@@ -19,7 +19,7 @@ function among(known: readonly string[], name: string, text: string): string {
   throw new BeyondLimits(`the ${name} "${text}" is not supported; use "${known.join('" or "')}"`);
 }
 
-function outcome({ names }: Host, stdout: string, stderr = ""): Value {
+function outcome({ names }: Host, stdout: string, stderr = ""): TlaValue {
   return fromEntries([
     [names.string("exitValue"), stderr === "" ? 0 : 1],
     [names.string("stdout"), names.string(stdout)],
@@ -32,11 +32,11 @@ function javaError(file: string, code: string): string {
   return `java.nio.file.${name ?? "FileSystem"}Exception: ${file}`;
 }
 
-function deserialize(this: Host, name: Result, options: Result): Result {
+function deserialize(this: Host, name: LazyValue, options: LazyValue): LazyValue {
   option(this, options, "format", ["TXT"]);
   option(this, options, "charset", ["UTF-8"]);
   const content = this.files.read(stringOf(name), false);
-  const failure = (cause: string): Value =>
+  const failure = (cause: string): TlaValue =>
     outcome(this, "", `Deserialize error reading from the file: ${cause}`);
   if (typeof content === "string") return failure(javaError(stringOf(name), content));
   const text = new TextDecoder("utf-8", { ignoreBOM: true }).decode(content.bytes);
@@ -45,7 +45,13 @@ function deserialize(this: Host, name: Result, options: Result): Result {
     : failure("java.nio.charset.MalformedInputException: Input length = 1");
 }
 
-function serialize(this: Host, value: Result, name: Result, options: Result, origin: PlacedOrigin): Result {
+function serialize(
+  this: Host,
+  value: LazyValue,
+  name: LazyValue,
+  options: LazyValue,
+  origin: PlacedOrigin,
+): LazyValue {
   const format = option(this, options, "format", ["TXT", "NDJSON"]);
   option(this, options, "charset", ["UTF-8"]);
   const given = itemsOf(apply(options, this.names.string("openOptions"))).map(stringOf);

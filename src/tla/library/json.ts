@@ -3,19 +3,19 @@ import { fail } from "../errors.ts";
 import { EMPTY_OBJECT, JsonWriter } from "../json/text.ts";
 import { sharedFields } from "../values/code.ts";
 import { asMapping, fromEntries, itemsOf } from "../values/functions.ts";
-import { force, type Result } from "../values/lazy.ts";
-import type { Names } from "../values/names.ts";
+import { force, type LazyValue } from "../values/lazy.ts";
+import type { AtomTable } from "../values/names.ts";
 import { asSet } from "../values/sets.ts";
-import { Mapping, tupleOf, type Value } from "../values/value.ts";
+import { Mapping, type TlaValue, tupleOf } from "../values/value.ts";
 import { MISSING, parsed, stringOf, unreadable, write } from "./files.ts";
 import {
-  type Entry,
   type Host,
   having,
   type LibraryModule,
   type Native,
-  type Origin,
+  type NativeDefinition,
   type PlacedOrigin,
+  type TlcRepresentation,
 } from "./native.ts";
 import { texting } from "./to-string.ts";
 
@@ -23,7 +23,7 @@ import { texting } from "./to-string.ts";
 const SCALARS = /"[^"\\]*(?:\\.[^"\\]*)*"|(-?\d+)(?:\.(\d+))?(?:[eE]([+-]?\d+))?|null/g;
 
 /** Reads a JSON file. If the working directory lacks it, TLC fails, but dscheck also looks beside the spec. */
-function read(host: Host, name: Result, isByLines: boolean): Value {
+function read(host: Host, name: LazyValue, isByLines: boolean): TlaValue {
   const file = stringOf(name);
   let content = host.files.read(file, false);
   if (content === MISSING) content = host.files.read(file, true);
@@ -38,7 +38,7 @@ function read(host: Host, name: Result, isByLines: boolean): Value {
 }
 
 /** Returns a parser of one JSON value. `line` is its line in the file, or null if `text` is the whole file. */
-function parserFor(host: Host, file: string): (text: string, line: number | null) => Value {
+function parserFor(host: Host, file: string): (text: string, line: number | null) => TlaValue {
   let hasWarned = false;
   return (text, line) => {
     const mistake = host.files.jsonMistake(text);
@@ -65,7 +65,7 @@ function parserFor(host: Host, file: string): (text: string, line: number | null
   };
 }
 
-function converted(names: Names, json: unknown): Value {
+function converted(names: AtomTable, json: unknown): TlaValue {
   if (typeof json === "string") return names.string(json);
   if (typeof json !== "object") return typeof json === "number" ? json | 0 : json === true;
   if (Array.isArray(json)) return tupleOf(json.map((item) => converted(names, item)));
@@ -81,24 +81,26 @@ function lowBits(digits: bigint, exponent: number): number {
   return Number(BigInt.asIntN(32, exponent < 0 ? digits / power : digits * power));
 }
 
-export function jsonLines(host: Host, sequence: Result, origin: PlacedOrigin): string {
+export function jsonLines(host: Host, sequence: LazyValue, origin: PlacedOrigin): string {
   const texts = new JsonWriter(host, origin, true).items(itemsOf(sequence), origin);
   return texts.map((text) => `${text}\n`).join("");
 }
 
 /** Whether TLC's order of the keys depends on how a function was built. */
-function hasOpenKeys(value: Value): boolean {
+function hasOpenKeys(value: TlaValue): boolean {
   return value instanceof Mapping && (value.keys?.length ?? 0) > 1;
 }
 
-function converting(convert: (writer: JsonWriter, value: Value, origin: Origin) => string): Entry {
-  const text = (value: Result, host: Host, isMessage: boolean, origin: PlacedOrigin): string =>
+function converting(
+  convert: (writer: JsonWriter, value: TlaValue, origin: TlcRepresentation) => string,
+): NativeDefinition {
+  const text = (value: LazyValue, host: Host, isMessage: boolean, origin: PlacedOrigin): string =>
     convert(new JsonWriter(host, origin, isMessage), force(value), origin);
   return { ...texting("ToJson", text, hasOpenKeys), originAt: 0 };
 }
 
-/** Like `writing`, for an operator whose last parameter is the Origin of the data. */
-export function writingJson(dataAt: number, run: Native["run"]): Entry {
+/** Like `writing`, for an operator whose last parameter is the TlcRepresentation of the data. */
+export function writingJson(dataAt: number, run: Native["run"]): NativeDefinition {
   const arities = Array<number>(run.length - 1).fill(0);
   return { arities, run, effects: ["write", "ordered"], messageAt: dataAt, originAt: dataAt };
 }
@@ -113,10 +115,10 @@ export const Json: LibraryModule = {
       writer.text(value instanceof Mapping ? value : force(asSet(value)), origin),
     ),
     ToJsonObject: converting((writer, value, origin) => writer.object(asMapping(value), origin)),
-    JsonSerialize: writingJson(1, function (name: Result, value: Result, origin: PlacedOrigin) {
+    JsonSerialize: writingJson(1, function (name: LazyValue, value: LazyValue, origin: PlacedOrigin) {
       return write(this, name, new JsonWriter(this, origin, true).text(asMapping(value), origin), REPLACING);
     }),
-    ndJsonSerialize: writingJson(1, function (name: Result, value: Result, origin: PlacedOrigin) {
+    ndJsonSerialize: writingJson(1, function (name: LazyValue, value: LazyValue, origin: PlacedOrigin) {
       return write(this, name, jsonLines(this, value, origin), REPLACING);
     }),
     JsonDeserialize: having(["read"], function (name) {

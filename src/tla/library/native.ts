@@ -4,19 +4,19 @@ import type { SourceLocation } from "../../spec/call-site.ts";
 import type { OrderSite } from "../../spec/errors.ts";
 import type { Run } from "../run/run.ts";
 import type { Variable } from "../terms/variable.ts";
-import type { Result } from "../values/lazy.ts";
-import type { Names } from "../values/names.ts";
-import type { Value } from "../values/value.ts";
+import type { LazyValue } from "../values/lazy.ts";
+import type { AtomTable } from "../values/names.ts";
+import type { TlaValue } from "../values/value.ts";
 
 /** An operator that is passed to a native operator as an argument. */
-export type Callback = (...args: Result[]) => Result;
+export type Callback = (...args: LazyValue[]) => LazyValue;
 
 export interface Content {
   readonly bytes: Uint8Array;
   /** Returns the text, without a byte order mark and with `\n` as the line ending. Throws if the bytes are not text. */
   text(): string;
   /** Caches the values parsed from the file, keyed by format. */
-  readonly values: Map<string, Value>;
+  readonly values: Map<string, TlaValue>;
 }
 
 export interface DataFiles {
@@ -37,7 +37,7 @@ export interface DataFiles {
 }
 
 /** TLC's representation of a value, as far as its expression shows it. TLC's JSON text depends on that representation. */
-export interface Origin {
+export interface TlcRepresentation {
   /**
    * - `tuple`, `function`: the two representations of a sequence
    * - `file`: unchanged data of a JSON file
@@ -45,12 +45,12 @@ export interface Origin {
    */
   readonly form: "tuple" | "function" | "file" | "computed" | "unknown";
   /** The fields of a record in their written order, unless TLC is known to sort them. */
-  readonly fields?: readonly Value[];
-  part(key: Value): Origin;
+  readonly fields?: readonly TlaValue[];
+  part(key: TlaValue): TlcRepresentation;
 }
 
-/** The Origin of an operator's argument, with the place of the call. */
-export interface PlacedOrigin extends Origin {
+/** The TlcRepresentation of an operator's argument, with the place of the call. */
+export interface PlacedOrigin extends TlcRepresentation {
   readonly place: SourceLocation;
 }
 
@@ -64,16 +64,16 @@ export interface PossibleForms {
 
 /** The services that a native operator can use through `this`. */
 export interface Host {
-  readonly names: Names;
+  readonly names: AtomTable;
   readonly files: DataFiles;
   readonly forms: PossibleForms;
   readonly variables: readonly Variable[];
   readonly run: Run;
   /** The random seed. Null if the specification mentions no random operator. */
   readonly seed: number | null;
-  print(value: Value): void;
+  print(value: TlaValue): void;
   /** Reports that a result may depend on the order of `values`, which breaks SYMMETRY if they hold symmetric values. */
-  readsOrder(values: readonly Value[], site?: OrderSite): void;
+  readsOrder(values: readonly TlaValue[], site?: OrderSite): void;
 }
 
 /**
@@ -88,14 +88,15 @@ export interface Host {
  *
  * A call with an effect is never cached, except inside a constant without parameters.
  */
-export type Effect = "level" | "count" | "get" | "set" | "print" | "read" | "write" | "draw" | "ordered";
+export type OperatorEffect =
+  "level" | "count" | "get" | "set" | "print" | "read" | "write" | "draw" | "ordered";
 
 export interface Native {
   readonly name: string;
   /** For each parameter: 0 if it takes a value, or else the arity of the operator that it takes. */
   readonly arities: readonly number[];
-  readonly run: (this: Host, ...args: never[]) => Result;
-  readonly effects?: readonly Effect[];
+  readonly run: (this: Host, ...args: never[]) => LazyValue;
+  readonly effects?: readonly OperatorEffect[];
   /** Replaces `run` if the result is used only in a printed message. */
   readonly inMessage?: Native["run"];
   /** The position of an argument that is only printed. */
@@ -109,15 +110,15 @@ export interface Native {
   readonly totalAt?: number;
 }
 
-export type Plain = (this: Host, ...args: Result[]) => Result;
+export type Plain = (this: Host, ...args: LazyValue[]) => LazyValue;
 
 /** A native operator in a module's table. A plain function is enough if all its parameters are values. */
-export type Entry = Plain | Omit<Native, "name">;
+export type NativeDefinition = Plain | Omit<Native, "name">;
 
 export interface LibraryModule {
   readonly isStandard?: boolean;
   readonly extended?: readonly string[];
-  readonly operators?: Readonly<Record<string, Entry>>;
+  readonly operators?: Readonly<Record<string, NativeDefinition>>;
   /**
    * The operators whose result in TLC differs from their TLA+ definition; `*` for all. They stay built in even if the
    * user has a file for the module. Keep the list short: that file may be an unrelated module with the same name.
@@ -136,17 +137,21 @@ export function taking<const Arities extends readonly number[]>(
   arities: Arities,
   run: (
     this: Host,
-    ...args: { -readonly [At in keyof Arities]: Arities[At] extends 0 ? Result : Callback }
-  ) => Result,
-): Entry {
+    ...args: { -readonly [At in keyof Arities]: Arities[At] extends 0 ? LazyValue : Callback }
+  ) => LazyValue,
+): NativeDefinition {
   return { arities, run: run as unknown as Native["run"] };
 }
 
 /** Declares an operator whose parameters are all values, and that has `effects`. */
-export function having(effects: readonly Effect[], run: Plain): Omit<Native, "name"> {
+export function having(effects: readonly OperatorEffect[], run: Plain): Omit<Native, "name"> {
   return { arities: Array<number>(run.length).fill(0), run, effects };
 }
 
-export function printing(messageAt: number, effects: readonly Effect[], run: Plain): Entry {
+export function printing(
+  messageAt: number,
+  effects: readonly OperatorEffect[],
+  run: Plain,
+): NativeDefinition {
   return { ...having(effects, run), messageAt };
 }

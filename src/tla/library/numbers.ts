@@ -3,7 +3,7 @@
 import { specScope } from "../../base/spec-scope.ts";
 import { fail } from "../errors.ts";
 import { apply, DefinedFunction, fromEntries } from "../values/functions.ts";
-import { expected, integer, type Result } from "../values/lazy.ts";
+import { expected, integer, type LazyValue } from "../values/lazy.ts";
 import { DescribedSet, Interval, noMember } from "../values/sets.ts";
 import { isString } from "../values/value.ts";
 import type { Host, LibraryModule } from "./native.ts";
@@ -12,7 +12,7 @@ export function fitting(number: number): number {
   return (number | 0) === number ? number | 0 : fail(`overflow: ${number} does not fit in a 32-bit integer`);
 }
 
-export function atoi(digits: Result): number {
+export function atoi(digits: LazyValue): number {
   return isString(digits) && /^[+-]?\d+$/.test(digits.text)
     ? fitting(Number(digits.text))
     : expected("a string of digits", digits);
@@ -95,7 +95,7 @@ export const Combinatorics: LibraryModule = {
   },
 };
 
-function fraction({ names }: Host, numerator: number, denominator: number): Result {
+function fraction({ names }: Host, numerator: number, denominator: number): LazyValue {
   const divisorOf = (a: number, b: number): number => (b === 0 ? Math.abs(a) : divisorOf(b, a % b));
   const divisor = divisorOf(fitting(numerator), fitting(denominator));
   return fromEntries([
@@ -104,7 +104,7 @@ function fraction({ names }: Host, numerator: number, denominator: number): Resu
   ]);
 }
 
-function partsOf({ names }: Host, number: Result): [number, number] {
+function partsOf({ names }: Host, number: LazyValue): [number, number] {
   return [integer(apply(number, names.string("num"))), integer(apply(number, names.string("den")))];
 }
 

@@ -1,12 +1,12 @@
 /** ReplaceAllSubSeqs of SequencesExt. TLC computes it in Java for strings, and by the module's CHOOSE for sequences. */
 import { fail } from "../errors.ts";
 import { itemsOf } from "../values/functions.ts";
-import { equals, type Result } from "../values/lazy.ts";
+import { equals, type LazyValue } from "../values/lazy.ts";
 import { expectListable } from "../values/sets.ts";
-import { isString, tupleOf, type Value } from "../values/value.ts";
+import { isString, type TlaValue, tupleOf } from "../values/value.ts";
 import type { Host } from "./native.ts";
 
-export function replaceAll(this: Host, by: Result, old: Result, within: Result): Result {
+export function replaceAll(this: Host, by: LazyValue, old: LazyValue, within: LazyValue): LazyValue {
   if (isString(by) && isString(old) && isString(within)) {
     const joined = within.text.split(old.text).join(by.text);
     return this.names.string(old.text === "" ? by.text + joined : joined);
@@ -19,7 +19,7 @@ export function replaceAll(this: Host, by: Result, old: Result, within: Result):
     (at) => at + sought.length <= all.length && sought.every((item, n) => equals(item, all[at + n])),
   );
   return tupleOf(
-    chosenAmong(starts, sought.length, all.length).reduceRight<readonly Value[]>(
+    chosenAmong(starts, sought.length, all.length).reduceRight<readonly TlaValue[]>(
       (items, at) => items.toSpliced(at, sought.length, ...added),
       all,
     ),

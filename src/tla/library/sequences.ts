@@ -2,43 +2,43 @@
 
 import { fail } from "../errors.ts";
 import { asMapping, domain, except, itemsOf } from "../values/functions.ts";
-import { equals, force, integer, LazyFunction, type Result, truth } from "../values/lazy.ts";
+import { equals, force, integer, LazyFunction, type LazyValue, truth } from "../values/lazy.ts";
 import { expectOrder } from "../values/open-order.ts";
 import { setOf } from "../values/order.ts";
 import { Interval, members, unionOf } from "../values/sets.ts";
 import { functionsFrom, ordersOf, PowerSet, sequencesOf } from "../values/spaces.ts";
-import { EMPTY_TUPLE, FiniteSet, isString, tupleOf, type Value } from "../values/value.ts";
+import { EMPTY_TUPLE, FiniteSet, isString, type TlaValue, tupleOf } from "../values/value.ts";
 import { bagOf } from "./bags.ts";
 import { foldFunction, rangeOf } from "./folds.ts";
 import { type Callback, type Host, type LibraryModule, taking } from "./native.ts";
 import { replaceAll } from "./replace-all.ts";
 
-function lengthOf(s: Result): number {
+function lengthOf(s: LazyValue): number {
   if (isString(s)) return s.text.length;
   const keys = s instanceof LazyFunction && s.isView ? s.domain() : null;
   return keys instanceof Interval ? keys.high : itemsOf(s).length;
 }
 
-function part({ names }: Host, s: Result, from: number, to: number): Value {
+function part({ names }: Host, s: LazyValue, from: number, to: number): TlaValue {
   const length = lengthOf(s);
   if (from > to) return isString(s) ? names.string("") : EMPTY_TUPLE;
   if (from < 1 || to > length) fail(`the range ${from}..${to} is outside a sequence of length ${length}`);
   return isString(s) ? names.string(s.text.slice(from - 1, to)) : tupleOf(itemsOf(s).slice(from - 1, to));
 }
 
-function joined({ names }: Host, s: Result, t: Result): Value {
+function joined({ names }: Host, s: LazyValue, t: LazyValue): TlaValue {
   return isString(s) && isString(t) ? names.string(s.text + t.text) : tupleOf(itemsOf(s).concat(itemsOf(t)));
 }
 
 /** Sorts by insertion. Do not change the algorithm: the result depends on it if `isBefore` is not a strict order. */
-export function sorted(items: readonly Value[], isBefore: Callback): Value {
-  const done: Value[] = [];
+export function sorted(items: readonly TlaValue[], isBefore: Callback): TlaValue {
+  const done: TlaValue[] = [];
   for (const item of items)
     done.splice(done.findLastIndex((other) => !truth(isBefore(item, other))) + 1, 0, item);
   return tupleOf(done);
 }
 
-function hasNoTies(items: readonly Value[], isBefore: Callback): boolean {
+function hasNoTies(items: readonly TlaValue[], isBefore: Callback): boolean {
   return items.every((a, at) =>
     items.slice(at + 1).every((b) => truth(isBefore(a, b)) && !truth(isBefore(b, a))),
   );
@@ -68,40 +68,40 @@ function upTo(last: number): number[] {
   return Array.from({ length: last + 1 }, (_, n) => n);
 }
 
-function upToLength(set: Result, length: Result): Result {
+function upToLength(set: LazyValue, length: LazyValue): LazyValue {
   return unionOf(upTo(integer(length)).map((n) => functionsFrom(new Interval(1, n), set)));
 }
 
-function isPrefix(s: Result, t: Result): boolean {
+function isPrefix(s: LazyValue, t: LazyValue): boolean {
   if (isString(s) && isString(t)) return t.text.startsWith(s.text);
   const [short, long] = [itemsOf(s), itemsOf(t)];
   return short.length <= long.length && short.every((item, at) => equals(item, long[at]));
 }
 
-function reversed(s: Result): Value {
+function reversed(s: LazyValue): TlaValue {
   return tupleOf(itemsOf(s).toReversed());
 }
 
-function prefixes(host: Host, s: Result): Value[] {
+function prefixes(host: Host, s: LazyValue): TlaValue[] {
   return upTo(lengthOf(s)).map((length) => part(host, s, 1, length));
 }
 
-function commonPrefixes(host: Host, set: Result): Value[] {
+function commonPrefixes(host: Host, set: LazyValue): TlaValue[] {
   const [first, ...others] = members(set);
   return first === undefined ? [] : prefixes(host, first).filter((s) => others.every((t) => isPrefix(s, t)));
 }
 
-function withoutFirst(s: Result, test: (item: Value) => boolean): Result {
+function withoutFirst(s: LazyValue, test: (item: TlaValue) => boolean): LazyValue {
   const at = itemsOf(s).findIndex(test);
   return at < 0 ? s : tupleOf(itemsOf(s).toSpliced(at, 1));
 }
 
-function spliced(host: Host, s: Result, at: number, count: number, by: Result): Value {
+function spliced(host: Host, s: LazyValue, at: number, count: number, by: LazyValue): TlaValue {
   return joined(host, joined(host, part(host, s, 1, at - 1), by), part(host, s, at + count, lengthOf(s)));
 }
 
 /** Returns the position of the first occurrence of `s` in `t`, or 0 if there is none. */
-function find(host: Host, s: Result, t: Result): number {
+function find(host: Host, s: LazyValue, t: LazyValue): number {
   return upTo(lengthOf(t)).findIndex((at) => isPrefix(s, part(host, t, at + 1, lengthOf(t)))) + 1;
 }
 
@@ -113,12 +113,12 @@ function selecting(method: "findIndex" | "findLastIndex") {
   });
 }
 
-export function fromLeft(op: Callback, base: Result, items: readonly Value[]): Result {
-  return items.reduce<Result>((sum, item) => op(sum, item), base);
+export function fromLeft(op: Callback, base: LazyValue, items: readonly TlaValue[]): LazyValue {
+  return items.reduce<LazyValue>((sum, item) => op(sum, item), base);
 }
 
-function fromRight(op: Callback, base: Result, items: readonly Value[]): Result {
-  return items.reduceRight<Result>((sum, item) => op(item, sum), base);
+function fromRight(op: Callback, base: LazyValue, items: readonly TlaValue[]): LazyValue {
+  return items.reduceRight<LazyValue>((sum, item) => op(item, sum), base);
 }
 
 export const SequencesExt: LibraryModule = {

@@ -5,12 +5,12 @@
 import { BeyondLimits } from "../errors.ts";
 import { unfolded } from "../terms/substitute.ts";
 import { isOperation, type Term } from "../terms/term.ts";
-import { force, type Result } from "../values/lazy.ts";
-import type { Names } from "../values/names.ts";
+import { force, type LazyValue } from "../values/lazy.ts";
+import type { AtomTable } from "../values/names.ts";
 import { expectOrder } from "../values/open-order.ts";
 import { Interval } from "../values/sets.ts";
 import { brief, textOf } from "../values/text.ts";
-import { FiniteSet, Mapping, type Value } from "../values/value.ts";
+import { FiniteSet, Mapping, type TlaValue } from "../values/value.ts";
 import type { Host, Native } from "./native.ts";
 
 /** TLC may print a set with more members than this as `SUBSET S`, without listing them. */
@@ -22,18 +22,18 @@ const WRITTEN_MAX = 127;
  */
 export function texting<Extra>(
   name: string,
-  convert: (value: Result, host: Host, isMessage: boolean, extra: Extra) => string,
+  convert: (value: LazyValue, host: Host, isMessage: boolean, extra: Extra) => string,
   isOpen: (value: FiniteSet | Mapping) => boolean,
 ): Omit<Native, "name"> {
-  function converted(host: Host, value: Result, isMessage: boolean, extra: Extra): Result {
+  function converted(host: Host, value: LazyValue, isMessage: boolean, extra: Extra): LazyValue {
     // Printing a model value's name breaks symmetry. `readsOrder` ignores a list of one value, so pass it twice.
     host.readsOrder([force(value), force(value)]);
     return host.names.string(convert(value, host, isMessage, extra));
   }
-  function inMessage(this: Host, value: Result, extra: Extra): Result {
+  function inMessage(this: Host, value: LazyValue, extra: Extra): LazyValue {
     return converted(this, value, true, extra);
   }
-  const expectOneText = (names: Names, value: Value): void => {
+  const expectOneText = (names: AtomTable, value: TlaValue): void => {
     if (!(value instanceof FiniteSet || value instanceof Mapping)) return;
     if (isOpen(value))
       throw new BeyondLimits(
@@ -43,14 +43,14 @@ export function texting<Extra>(
     for (const one of value instanceof Mapping ? [...(value.keys ?? []), ...value.values] : value.members)
       expectOneText(names, one);
   };
-  function run(this: Host, value: Result, extra: Extra): Result {
+  function run(this: Host, value: LazyValue, extra: Extra): LazyValue {
     if (!isWrittenInterval(value)) expectOneText(this.names, force(value));
     return converted(this, value, false, extra);
   }
   return { arities: [0], inMessage, run };
 }
 
-function isWrittenInterval(value: Result): value is Interval {
+function isWrittenInterval(value: LazyValue): value is Interval {
   return value instanceof Interval && value.isWritten && value.size > 0;
 }
 
@@ -68,7 +68,7 @@ function hasOpenText(value: FiniteSet | Mapping): boolean {
 }
 
 /** Whether TLC can print a value, or a value inside it, in several ways. */
-export function hasOpenPart(value: Value): boolean {
+export function hasOpenPart(value: TlaValue): boolean {
   if (!(value instanceof FiniteSet || value instanceof Mapping)) return false;
   return hasOpenText(value) || (value instanceof Mapping ? value.values : value.members).some(hasOpenPart);
 }

@@ -1,20 +1,20 @@
 /** Rewrites terms to match the way in which the variables are split, so that pieces.ts can divide them. */
 
-import type { Buckets } from "../split/buckets.ts";
-import { type Split, slice } from "../split/views.ts";
+import type { FieldBuckets } from "../split/buckets.ts";
+import { type NumberedShape, slice } from "../split/views.ts";
 import { fieldsOf } from "../terms/forms.ts";
 import { LEVEL, levelOf } from "../terms/level.ts";
 import { unfolded } from "../terms/substitute.ts";
 import { isOperation, literal, newLocal, operation, type Term, type TermOf, use } from "../terms/term.ts";
-import type { Result } from "../values/lazy.ts";
-import type { Value } from "../values/value.ts";
+import type { LazyValue } from "../values/lazy.ts";
+import type { TlaValue } from "../values/value.ts";
 
 /** Returns a term for the members of `written` that share a bucket with `example`. Null if the set has no buckets. */
 export function sliceOf(
-  splits: readonly Split[],
+  splits: readonly NumberedShape[],
   written: Term,
   example: Term,
-): { readonly set: Term; readonly buckets: Buckets } | null {
+): { readonly set: Term; readonly buckets: FieldBuckets } | null {
   const set = unfolded(written);
   if (set.kind === "binder" && set.binder === "filter") {
     const inner = sliceOf(splits, set.bounds[0].set!, example);
@@ -27,13 +27,13 @@ export function sliceOf(
   const native = {
     name: "slice",
     arities: [0, 0],
-    run: (all: Result, one: Value) => slice(all, buckets, one),
+    run: (all: LazyValue, one: TlaValue) => slice(all, buckets, one),
   };
   return { buckets, set: { kind: "native", native, args: [set, example], place: set.place } };
 }
 
 /** Returns how the value of a term is likely to be split, or null if that is unknown. */
-function splitOf(splits: readonly Split[], written: Term): Split | null {
+function splitOf(splits: readonly NumberedShape[], written: Term): NumberedShape | null {
   const term = unfolded(written);
   if (term.kind === "variable") return splits[term.variable.index];
   const outer = isOperation(term, "apply") ? splitOf(splits, term.args[0]) : null;
@@ -41,7 +41,7 @@ function splitOf(splits: readonly Split[], written: Term): Split | null {
 }
 
 /** Rewrites a predicate as an equivalent that is easier to divide, such as a conjunction. Null if no rule applies. */
-export function rewritten(splits: readonly Split[], term: Term): Term | null {
+export function rewritten(splits: readonly NumberedShape[], term: Term): Term | null {
   if (term.kind !== "operator") return null;
   const { operator, place } = term;
   const [a, b, c] = term.args as [Term, Term, Term];

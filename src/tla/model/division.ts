@@ -1,9 +1,9 @@
 /** Caches the compiled pieces of formulas. A thread declares its model twice, but divides each formula only once. */
 
 import { cached } from "../../base/maps.ts";
-import type { CompiledFormula, Solver } from "../compile/compiler.ts";
+import type { ActionSolver, CompiledFormula } from "../compile/compiler.ts";
 import type { Program } from "../program.ts";
-import type { Split } from "../split/views.ts";
+import type { NumberedShape } from "../split/views.ts";
 import type { Term } from "../terms/term.ts";
 import { judgesOf } from "./judge.ts";
 import { Divider, type Piece } from "./pieces.ts";
@@ -17,26 +17,26 @@ const divisions = new WeakMap<Program, Map<string, Division>>();
 export class Division {
   readonly #program: Program;
   readonly #divider: (kind: "action" | "predicate") => Divider;
-  readonly #actions = new Map<TlaAction, Pieces<Solver>>();
+  readonly #actions = new Map<TlaAction, Pieces<ActionSolver>>();
   readonly #predicates = new Map<Term, Pieces<CompiledFormula<boolean>>>();
 
   /**
    * Returns the cached Division for `splits`. The cache key has only the kind of each split. So a variable must be
    * either unsplit ("whole"), or split in the way that the sampling profile chose for it.
    */
-  static of(program: Program, splits: readonly Split[], divides: boolean): Division {
+  static of(program: Program, splits: readonly NumberedShape[], divides: boolean): Division {
     const known = cached(divisions, program, () => new Map<string, Division>());
     const key = [divides, ...splits.map(({ kind }) => kind)].join();
     return cached(known, key, () => new Division(program, splits, divides));
   }
 
-  constructor(program: Program, splits: readonly Split[], divides: boolean) {
+  constructor(program: Program, splits: readonly NumberedShape[], divides: boolean) {
     const judgeOf = divides ? judgesOf(program, splits, profileOf(program).sample) : null;
     this.#program = program;
     this.#divider = (kind) => new Divider(program, splits, judgeOf?.(kind) ?? (() => false));
   }
 
-  action(action: TlaAction): Pieces<Solver> {
+  action(action: TlaAction): Pieces<ActionSolver> {
     const { term, locals, rows } = action;
     return cached(this.#actions, action, () =>
       this.#divider("action")

@@ -7,10 +7,10 @@ import { cached } from "../../base/maps.ts";
 import { Frame, KEPT, LEVEL_INDEX } from "../compile/frame.ts";
 import { attempt } from "../errors.ts";
 import type { Program } from "../program.ts";
-import { addWrites, type Split, viewOf, type Write } from "../split/views.ts";
+import { addWrites, type NumberedShape, type PartAssignment, viewOf } from "../split/views.ts";
 import { codeOf } from "../values/code.ts";
 import type { Judge, Piece } from "./pieces.ts";
-import type { Values } from "./sample.ts";
+import type { VariableValues } from "./sample.ts";
 
 /** To estimate the cost of a piece, evaluate it in at most this many states, with at most ROWS_MAX of its rows. */
 const STATES_MAX = 8;
@@ -26,11 +26,11 @@ type Kind = "action" | "predicate";
 
 export function judgesOf(
   { compiler }: Program,
-  splits: readonly Split[],
-  sample: readonly Values[],
+  splits: readonly NumberedShape[],
+  sample: readonly VariableValues[],
 ): (kind: Kind) => Judge {
   const all = sample.map((state) => {
-    const writes: Write[] = [];
+    const writes: PartAssignment[] = [];
     for (const [index, split] of splits.entries()) addWrites(split, state[index], null, writes);
     return writes;
   });

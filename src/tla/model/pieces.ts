@@ -10,7 +10,7 @@
  */
 
 import type { Program } from "../program.ts";
-import type { Split } from "../split/views.ts";
+import type { NumberedShape } from "../split/views.ts";
 import { factsOf, LEVEL, levelOf } from "../terms/level.ts";
 import { flattened } from "../terms/substitute.ts";
 import { isOperation, literal, newLocal, type Term, type TermOf, use } from "../terms/term.ts";
@@ -35,11 +35,11 @@ const VISITS_MAX = 1000;
 /** Divides one formula. */
 export class Divider {
   readonly #program: Program;
-  readonly #splits: readonly Split[];
+  readonly #splits: readonly NumberedShape[];
   readonly #isWorth: Judge;
   #visits = 0;
 
-  constructor(program: Program, splits: readonly Split[], isWorth: Judge) {
+  constructor(program: Program, splits: readonly NumberedShape[], isWorth: Judge) {
     this.#program = program;
     this.#splits = splits;
     this.#isWorth = isWorth;

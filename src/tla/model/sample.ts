@@ -11,10 +11,10 @@ import { drawCount } from "../values/chance.ts";
 import { codeOf } from "../values/code.ts";
 import { force } from "../values/lazy.ts";
 import { listingAtMost } from "../values/sets.ts";
-import { tupleOf, type Value } from "../values/value.ts";
+import { type TlaValue, tupleOf } from "../values/value.ts";
 import type { TlaAction } from "./split.ts";
 
-export type Values = readonly Value[];
+export type VariableValues = readonly TlaValue[];
 
 const STEPS_MAX = 400;
 const RUNS_MAX = 40_000;
@@ -32,22 +32,22 @@ const CHOICES_MAX = 64;
 /** A walk ends at a state whose text encoding is longer than this, because values may grow without bound. */
 const TEXT_LENGTH_MAX = 5000;
 
-const predecessors = new WeakMap<Values, Values>();
+const predecessors = new WeakMap<VariableValues, VariableValues>();
 
 /** Returns the state from which a walk reached a sampled state; undefined for an initial state. */
-export function predecessorOf(state: Values): Values | undefined {
+export function predecessorOf(state: VariableValues): VariableValues | undefined {
   return predecessors.get(state);
 }
 
-export function valuesIn(program: Program, built: Frame): Values {
+export function valuesIn(program: Program, built: Frame): VariableValues {
   return program.variables.map((variable) => force(built.get(variable)));
 }
 
 export function sampleOf(
   program: Program,
   actions: readonly TlaAction[],
-  starts: readonly Values[],
-): Values[] {
+  starts: readonly VariableValues[],
+): VariableValues[] {
   const moves = actions.flatMap(({ term, locals, rows }) => {
     const solve = program.compiler.solver(term, locals, "next");
     return rows.map((row) => ({ taken: 0, solve, row }));
@@ -57,7 +57,7 @@ export function sampleOf(
     program.invariants,
     program.actionConstraints,
   ].map((all) => all.map(({ term }) => program.evaluator(term)));
-  const seen = new Map<string, Values>();
+  const seen = new Map<string, VariableValues>();
   const drawnBefore = drawCount;
   let steps = 0;
   let runs = 0;
@@ -75,7 +75,7 @@ export function sampleOf(
 
   function walk(): void {
     const passed = new Set<string>();
-    for (let state: Values | null = pick(starts); state !== null; state = step(state, passed)) {
+    for (let state: VariableValues | null = pick(starts); state !== null; state = step(state, passed)) {
       const text = codeOf(tupleOf(state));
       seen.set(text, state);
       passed.add(text);
@@ -84,11 +84,11 @@ export function sampleOf(
     }
   }
 
-  function step(state: Values, passed: ReadonlySet<string>): Values | null {
+  function step(state: VariableValues, passed: ReadonlySet<string>): VariableValues | null {
     const ranked = moves.map((move) => ({ move, rank: (move.taken + 1) * random() }));
     for (const { move } of ranked.sort((a, b) => a.rank - b.rank)) {
       runs++;
-      const found: Values[] = [];
+      const found: VariableValues[] = [];
       move.solve(Frame.of(state), move.row, (built) => found.push(valuesIn(program, built)) >= CHOICES_MAX);
       if (found.length === 0) continue;
       move.taken++;

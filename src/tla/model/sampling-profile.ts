@@ -1,25 +1,25 @@
 /** The sampling profile of a program: its actions, sampled states and variable shapes. Computed once in each thread. */
 
 import { cached } from "../../base/maps.ts";
-import { type Condition, sieveOf } from "../compile/sieve.ts";
+import { type SelectingCondition, sieveOf } from "../compile/sieve.ts";
 import { attempt } from "../errors.ts";
 import type { Program } from "../program.ts";
-import { type Shape, shaperOf, type Usage } from "../split/shape.ts";
+import { type SplitShape, shaperOf, type UsageHints } from "../split/shape.ts";
 import { isFixed } from "../terms/level.ts";
 import { childrenOf, type Term } from "../terms/term.ts";
-import type { Value } from "../values/value.ts";
-import { sampleOf, type Values, valuesIn } from "./sample.ts";
+import type { TlaValue } from "../values/value.ts";
+import { sampleOf, type VariableValues, valuesIn } from "./sample.ts";
 import { splitActions, type TlaAction } from "./split.ts";
 
 export interface SamplingProfile {
   readonly actions: readonly TlaAction[];
-  readonly sample: readonly Values[];
+  readonly sample: readonly VariableValues[];
   /** Indexed by variable. */
-  readonly shapes: readonly Shape[];
+  readonly shapes: readonly SplitShape[];
   /** Undefined if there is no initial state, or if one of the first has an error. */
-  readonly firstStart: Values | undefined;
+  readonly firstStart: VariableValues | undefined;
   /** Returns the initial states, each as often as TLC generates it. */
-  initialStates(): readonly Values[];
+  initialStates(): readonly VariableValues[];
 }
 
 /** Walks start from one of the first STARTS_MAX initial states. */
@@ -36,8 +36,8 @@ function sampled(program: Program): SamplingProfile {
   if (init === null || next === null)
     return { actions: [], sample: [], shapes: [], firstStart: undefined, initialStates: () => [[]] };
   const solve = program.compiler.solver(init, [], "initial");
-  const first = (count: number): Values[] => {
-    const states: Values[] = [];
+  const first = (count: number): VariableValues[] => {
+    const states: VariableValues[] = [];
     program.compiler.lastingMisses.watch(() =>
       solve(null, [], (built) => states.push(valuesIn(program, built)) >= count),
     );
@@ -68,12 +68,12 @@ function sampled(program: Program): SamplingProfile {
  * Returns the fields of a condition that make good bucket keys. Returns none if the condition is a library operator,
  * as in `m.term > t`, because such a test rules out too few buckets.
  */
-function selectedBy({ term, fields }: Condition): readonly Value[] {
+function selectedBy({ term, fields }: SelectingCondition): readonly TlaValue[] {
   return term.kind === "native" ? [] : fields;
 }
 
-function usageIn(next: Term): Usage {
-  const sifted = new Map<Value, number>();
+function usageIn(next: Term): UsageHints {
+  const sifted = new Map<TlaValue, number>();
   let subtractsBags = false;
   const terms = new Set([next]);
   for (const term of terms) {

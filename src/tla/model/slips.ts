@@ -3,8 +3,9 @@
  * all threads agree on, and a flag in shared memory. Caching hides no slip, because the first evaluation of a formula
  * has already set every flag that a repeated evaluation would set.
  */
-import type { Remark, Slips } from "../../spec/model/front-end.ts";
-import type { Place } from "../errors.ts";
+
+import type { SourceLocation } from "../../spec/call-site.ts";
+import type { FrontEndRemark, Slips } from "../../spec/model/front-end.ts";
 import type { Program } from "../program.ts";
 import { isOperation, termsIn } from "../terms/term.ts";
 
@@ -13,8 +14,8 @@ const UNCHANGED = "An UNCHANGED names a variable that the same step changes, so 
 
 export class SlipTable implements Slips {
   readonly #program: Program;
-  readonly #remarks: Remark[] = [];
-  readonly #numbers = new Map<Place, number>();
+  readonly #remarks: FrontEndRemark[] = [];
+  readonly #numbers = new Map<SourceLocation, number>();
   /** Null until a search starts. */
   #flags: Int32Array | null = null;
 
@@ -37,7 +38,7 @@ export class SlipTable implements Slips {
   }
 
   /** Registers a possible warning and returns its number. Call it only while the model is being declared. */
-  add(remark: Remark): number {
+  add(remark: FrontEndRemark): number {
     return this.#remarks.push(remark) - 1;
   }
 
@@ -51,11 +52,11 @@ export class SlipTable implements Slips {
     this.#program.compiler.lastingMisses.forwardTo((place) => this.noteAt(place));
   }
 
-  remarksOf(flags: Int32Array): Remark[] {
+  remarksOf(flags: Int32Array): FrontEndRemark[] {
     return this.#remarks.filter((_, number) => flags[number] !== 0);
   }
 
-  noteAt(place: Place): void {
+  noteAt(place: SourceLocation): void {
     const number = this.#numbers.get(place);
     if (number !== undefined) this.note(number);
   }

@@ -1,19 +1,21 @@
 /** Finds the actions in a next-state relation, as TLC does. */
+
+import type { SourceLocation } from "../../spec/call-site.ts";
 import { NO_STATE } from "../compile/frame.ts";
-import { attempt, type Place } from "../errors.ts";
+import { attempt } from "../errors.ts";
 import type { Program } from "../program.ts";
 import { distinct } from "../split/shape.ts";
 import { factsOf, isDrawnOnce, isRecursive, LEVEL, levelOf } from "../terms/level.ts";
 import { expand } from "../terms/substitute.ts";
-import { type Bound, isOperation, type Local, type Term } from "../terms/term.ts";
+import { isOperation, type Local, type QuantifierBound, type Term } from "../terms/term.ts";
 import { itemsOf } from "../values/functions.ts";
 import { members } from "../values/sets.ts";
-import { tupleOf, type Value } from "../values/value.ts";
+import { type TlaValue, tupleOf } from "../values/value.ts";
 
 /** Bound names, and the combinations of values that they take. */
 export interface Table {
   readonly locals: readonly Local[];
-  readonly rows: readonly (readonly Value[])[];
+  readonly rows: readonly (readonly TlaValue[])[];
 }
 
 export const ONE_ROW: Table = { locals: [], rows: [[]] };
@@ -26,7 +28,7 @@ export interface TlaAction extends Table {
   /** The name in the Model: the definition's name, with a number if the definition gives several actions. */
   readonly name: string;
   readonly definitionName: string;
-  readonly place: Place;
+  readonly place: SourceLocation;
   /** The names that `locals` have in the Model. Omits the hidden parameter that selects a piece. */
   readonly parameters: readonly string[];
   readonly term: Term;
@@ -84,15 +86,15 @@ export function opened(term: Term): Term | null {
 export function extended(
   program: Program,
   table: Table,
-  bounds: readonly Bound[],
+  bounds: readonly QuantifierBound[],
   countMax: number,
 ): Table | null {
   let { locals, rows } = table;
   for (const bound of bounds) {
     if (bound.set === null || levelOf(bound.set) > LEVEL.constant || factsOf(bound.set).draws) return null;
     const setFor = program.compiler.value(bound.set, locals);
-    const wider: Value[][] = [];
-    const add = (row: readonly Value[]): boolean =>
+    const wider: TlaValue[][] = [];
+    const add = (row: readonly TlaValue[]): boolean =>
       members(setFor(NO_STATE, row)).every(
         (one) => wider.push([...row, ...(bound.isTuple ? itemsOf(one) : [one])]) <= countMax,
       );
@@ -108,6 +110,6 @@ export function extended(
     : { locals, rows };
 }
 
-export function columnsOf({ locals, rows }: Table): Value[][] {
+export function columnsOf({ locals, rows }: Table): TlaValue[][] {
   return locals.map((_, at) => distinct(rows.map((row) => row[at])));
 }

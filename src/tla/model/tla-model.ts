@@ -1,30 +1,31 @@
 /** Declares a program in a Model: its variables, initial states, actions, invariants and constraints. */
 
 import { cached } from "../../base/maps.ts";
+import type { SourceLocation } from "../../spec/call-site.ts";
 import { placing } from "../../spec/call-site.ts";
 import { AssertionFailure, UnsupportedError } from "../../spec/errors.ts";
-import type { View } from "../../spec/model/front-end.ts";
+import type { TlaView } from "../../spec/model/front-end.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { type OfRun, takesStepsBeforeError } from "../../spec/model/ordered.ts";
 import type { StateView } from "../../spec/state/state.ts";
 import { takeOrderRead } from "../../spec/values/order-reads.ts";
 import type { CompiledFormula } from "../compile/compiler.ts";
 import { Frame } from "../compile/frame.ts";
-import { attempt, BeyondLimits, FalseAssertion, NoValue, type Place, refusesSearch } from "../errors.ts";
+import { attempt, BeyondLimits, FalseAssertion, NoValue, refusesSearch } from "../errors.ts";
 import { type NamedTerm, type Program, searchedIn } from "../program.ts";
-import { type Access, accessing, joined, type Step, taken } from "../split/access.ts";
+import { type Access, accessing, joined, type StepWrites, taken } from "../split/access.ts";
 import { Encoder } from "../split/encoder.ts";
 import { initialStates } from "../split/initial.ts";
-import { type Fallbacks, fallbacksOf, Layout, type Part } from "../split/layout.ts";
+import { type Fallbacks, fallbacksOf, PartLayout, type VariablePart } from "../split/layout.ts";
 import { distinct, WHOLE } from "../split/shape.ts";
-import { Store } from "../split/stored.ts";
+import { ValueStore } from "../split/stored.ts";
 import { useOf } from "../terms/effects.ts";
 import type { Term, Variable } from "../terms/term.ts";
 import { codeOf } from "../values/code.ts";
 import { itemsOf } from "../values/functions.ts";
 import { collectingMisses } from "../values/misses.ts";
 import { textOf } from "../values/text.ts";
-import { hasSymmetric, tupleOf, type Value } from "../values/value.ts";
+import { hasSymmetric, type TlaValue, tupleOf } from "../values/value.ts";
 import { Division } from "./division.ts";
 import type { Piece } from "./pieces.ts";
 import { profileOf } from "./sampling-profile.ts";
@@ -49,7 +50,7 @@ export class TlaModel {
   readonly slips: SlipTable;
   readonly level: OfRun["level"];
   readonly encoding: Encoder;
-  readonly #layout: Layout;
+  readonly #layout: PartLayout;
   readonly #division: Division;
 
   constructor(model: Model, program: Program, { split = true, apart }: DeclareOptions) {
@@ -64,7 +65,7 @@ export class TlaModel {
     const shapes = new Map(
       program.variables.map((one) => [one, split && !apart?.has(one) ? profile.shapes[one.index] : WHOLE]),
     );
-    this.#layout = new Layout(model, new Store(program.names, program.orbits, sets), shapes);
+    this.#layout = new PartLayout(model, new ValueStore(program.names, program.orbits, sets), shapes);
     this.encoding = new Encoder(this.#layout);
     const level = useOf(searchedIn(program), ["level"]);
     if (level !== null) this.#layout.level = placing(level.location, () => model.cell("#level", 1));
@@ -82,7 +83,7 @@ export class TlaModel {
   }
 
   /** This method and the next two compile a term that has no free locals. */
-  stateFunction(term: Term): (state: StateView) => Value {
+  stateFunction(term: Term): (state: StateView) => TlaValue {
     const compiled = this.program.compiler.value(term);
     return (state) => this.#run(compiled, state, null, []);
   }
@@ -97,7 +98,7 @@ export class TlaModel {
     return (before, after) => this.#run(compiled, before, after, []);
   }
 
-  invariant(name: string, term: Term, place: Place): void {
+  invariant(name: string, term: Term, place: SourceLocation): void {
     const whole = this.program.compiler.predicate(term);
     const pieces = this.#division.predicate(term);
     const choices = choicesOf(pieces, 0);
@@ -115,16 +116,16 @@ export class TlaModel {
   }
 
   /** Encodes a value in the form that the engine uses for parts and parameter ranges. */
-  toStored(value: Value): unknown {
+  toStored(value: TlaValue): unknown {
     return this.#layout.store.encode(value);
   }
 
-  fromStored(stored: unknown): Value {
+  fromStored(stored: unknown): TlaValue {
     return this.#layout.store.decode(stored);
   }
 
   /** Returns the values of all variables in a state, by their index. */
-  join(partAt: (slot: number) => unknown): Value[] {
+  join(partAt: (slot: number) => unknown): TlaValue[] {
     return joined(this.#layout, partAt);
   }
 
@@ -143,7 +144,7 @@ export class TlaModel {
   }
 
   /** Returns the fallback cell, and a function that removes `variables` from it. Undefined if none of them is split. */
-  fallbacksWithout(variables: readonly Variable[]): View["shared"] {
+  fallbacksWithout(variables: readonly Variable[]): TlaView["shared"] {
     const { splits, fallbacks } = this.#layout;
     if (variables.every(({ index }) => splits[index].kind === "whole")) return undefined;
     const shown = (part: unknown): Fallbacks => {
@@ -156,7 +157,7 @@ export class TlaModel {
   }
 
   /** Returns the variable and the keys that a slot belongs to, or null if the slot belongs to no single variable. */
-  pathAt(slot: number): Part | null {
+  pathAt(slot: number): VariablePart | null {
     return this.#layout.bySlot.get(slot) ?? null;
   }
 
@@ -164,7 +165,7 @@ export class TlaModel {
     compiled: CompiledFormula<T>,
     before: StateView,
     after: StateView | null,
-    values: readonly Value[],
+    values: readonly TlaValue[],
   ): T {
     // The ordered search has no engine states, and passes a Frame instead.
     if (before instanceof Frame) return asserting(() => compiled(before, values));
@@ -174,7 +175,7 @@ export class TlaModel {
   #evaluate<T>(before: StateView, after: StateView | null, run: (access: Access) => T): T {
     // `accessing` may discard an attempt and evaluate again. Keep only the misses (values/misses.ts) of the last
     // attempt, because an earlier one may have read wrong values.
-    let misses: Place[] = [];
+    let misses: SourceLocation[] = [];
     const watched = (access: Access): T => {
       misses = [];
       return collectingMisses(misses, run, access);
@@ -205,8 +206,8 @@ export class TlaModel {
     this.model.action(name, ranges, (state, bound) => {
       const { run, row, isValid } = cached(calls, bound, () => callOf(bound));
       if (!isValid) return null;
-      const stepsFrom = (access: Access): Step[] => {
-        const steps: Step[] = [];
+      const stepsFrom = (access: Access): StepWrites[] => {
+        const steps: StepWrites[] = [];
         try {
           run(access.frame, row, (built) => steps.push(access.stepTo(built.values)) < 0);
         } catch (error) {
@@ -240,7 +241,7 @@ export class TlaModel {
  * Returns the values of the PIECE parameter, which selects a piece and one of its rows. Each value is a tuple of the
  * piece's index and the row. The first `shown` columns of the row are left out: they are parameters of their own.
  */
-function choicesOf(pieces: readonly Piece[], shown: number): Value[] {
+function choicesOf(pieces: readonly Piece[], shown: number): TlaValue[] {
   return distinct(pieces.flatMap(({ rows }, at) => rows.map((row) => tupleOf([at, ...row.slice(shown)]))));
 }
 

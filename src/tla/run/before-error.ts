@@ -9,37 +9,38 @@ import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { OrderedFinding } from "../../spec/model/ordered.ts";
 import type { Frame } from "../compile/frame.ts";
 import { attempt } from "../errors.ts";
-import { type Values, valuesIn } from "../model/sample.ts";
+import { type VariableValues, valuesIn } from "../model/sample.ts";
 import type { TlaModel } from "../model/tla-model.ts";
-import { Checks, emptyResult } from "./checks.ts";
-import { type Move, movesOf } from "./moves.ts";
-import { frameOf, type Node } from "./seen.ts";
+import { emptyResult, FormulaChecks } from "./checks.ts";
+import { movesOf, type SolvableInstance } from "./moves.ts";
+import { frameOf, type SeenState } from "./seen.ts";
 
 /** Returns the violation that precedes the first error in the last state of `path`, or null. Only its last step has a call. */
 export function violationBeforeError(
   tla: TlaModel,
-  path: readonly Values[],
+  path: readonly VariableValues[],
   properties: readonly PropertyDefinition[],
 ): OrderedFinding | null {
   const result = emptyResult(tla, false);
-  const checks = new Checks(tla, { properties, keepGoing: false }, result);
+  const checks = new FormulaChecks(tla, { properties, keepGoing: false }, result);
   const parent = lastNodeOf(path);
-  const check = (move: Move, built: Frame): boolean => {
+  const check = (move: SolvableInstance, built: Frame): boolean => {
     if (checks.isOver) return false;
     const node = { values: valuesIn(tla.program, built), level: parent.level + 1, parent, move };
     checks.check(checks.tests.states, frameOf(node), node, { kind: "invariant" });
     checks.check(checks.tests.steps, frameOf(parent, node), node, { kind: "step" });
     return false;
   };
-  const take = (move: Move) => move.solve(frameOf(parent), move.row, (built) => check(move, built));
+  const take = (move: SolvableInstance) =>
+    move.solve(frameOf(parent), move.row, (built) => check(move, built));
   const hasError = attempt(() => movesOf(tla).some(take), true);
   // If no branch fails, the error is that a successor cannot be stored. Such a state can end no trace.
   if (!hasError) return null;
   return result.findings.find(({ kind }) => kind !== "property-error") ?? null;
 }
 
-function lastNodeOf(path: readonly Values[]): Node {
-  let node: Node | null = null;
+function lastNodeOf(path: readonly VariableValues[]): SeenState {
+  let node: SeenState | null = null;
   for (const [at, values] of path.entries()) node = { values, level: at + 1, parent: node, move: null };
   return node!;
 }

@@ -8,18 +8,20 @@ import type { TlaModel } from "../model/tla-model.ts";
 import type { NamedTerm, Program } from "../program.ts";
 import { type SafetyKind, safetyTest } from "../temporal/safety.ts";
 import { LEVEL, levelOf } from "../terms/level.ts";
-import type { Move } from "./moves.ts";
+import type { SolvableInstance } from "./moves.ts";
 import type { OrderedGraph } from "./ordered-graph.ts";
 import { noteMet } from "./possible.ts";
-import { type Node, pathTo } from "./seen.ts";
+import { pathTo, type SeenState } from "./seen.ts";
 import { callOf, stepsOf } from "./trace.ts";
 
 /** TLC evaluates _PERIODIC after three seconds, and then once a minute. */
 const FIRST_PERIOD_MS = 3000;
 const PERIOD_MS = 60_000;
 
-export type Test = NamedTerm & { readonly holds: CompiledFormula<boolean> };
-type Tests = Readonly<Record<SafetyKind | "constraints" | "actionConstraints" | "possible", readonly Test[]>>;
+export type CompiledPredicate = NamedTerm & { readonly holds: CompiledFormula<boolean> };
+type Tests = Readonly<
+  Record<SafetyKind | "constraints" | "actionConstraints" | "possible", readonly CompiledPredicate[]>
+>;
 type Found = Pick<OrderedFinding, "kind" | "property"> & Partial<OrderedFinding>;
 
 type CheckOptions = Pick<OrderedOptions, "properties" | "keepGoing">;
@@ -44,7 +46,7 @@ export function isSameFinding(one: Found, other: Found): boolean {
 
 /** Compiles the constraints, and the properties with these names. */
 export function testsOf(program: Program, names: readonly string[]): Tests {
-  const compiled = (all: readonly NamedTerm[]): Test[] =>
+  const compiled = (all: readonly NamedTerm[]): CompiledPredicate[] =>
     all.map((one) => ({ ...one, holds: program.compiler.predicate(one.term) }));
   const selected = (all: readonly NamedTerm[]): NamedTerm[] => all.filter(({ name }) => names.includes(name));
   const conjuncts = (kind: SafetyKind): NamedTerm[] =>
@@ -62,7 +64,7 @@ export function testsOf(program: Program, names: readonly string[]): Tests {
   };
 }
 
-export class Checks {
+export class FormulaChecks {
   readonly tests: Tests;
   readonly #tla: TlaModel;
   readonly #options: CheckOptions;
@@ -95,7 +97,7 @@ export class Checks {
    * Whether all `constraints` hold. If they do, also evaluates the _POSSIBLE formulas, as TLC does. `level` selects
    * which of those formulas: LEVEL.state for state predicates, LEVEL.action for actions.
    */
-  allows(constraints: readonly Test[], frame: Frame, node: Node, level: number): boolean {
+  allows(constraints: readonly CompiledPredicate[], frame: Frame, node: SeenState, level: number): boolean {
     const rejecting = constraints.find(
       (test) => this.#answer(test, frame, node, { question: "constraint" }) !== true,
     );
@@ -106,14 +108,24 @@ export class Checks {
     return rejecting === undefined;
   }
 
-  check(tests: readonly Test[], frame: Frame, node: Node, as: Omit<Found, "property">): void {
+  check(
+    tests: readonly CompiledPredicate[],
+    frame: Frame,
+    node: SeenState,
+    as: Omit<Found, "property">,
+  ): void {
     for (const test of tests)
       if (this.#answer(test, frame, node) === false)
         this.note({ ...as, property: test.name, location: test.place }, node);
   }
 
   /** Evaluates a test. Returns null if the test throws or the search is over. */
-  #answer({ name, holds }: Test, frame: Frame, node: Node, as: Partial<Found> = {}): boolean | null {
+  #answer(
+    { name, holds }: CompiledPredicate,
+    frame: Frame,
+    node: SeenState,
+    as: Partial<Found> = {},
+  ): boolean | null {
     try {
       return this.isOver ? null : holds(frame, []);
     } catch (error) {
@@ -140,13 +152,13 @@ export class Checks {
   }
 
   /** Records that a move threw an error in the state `parent`. */
-  noteFailed(move: Move, parent: Node, error: unknown): void {
+  noteFailed(move: SolvableInstance, parent: SeenState, error: unknown): void {
     const { text } = callOf(this.#tla, move);
     const kind = error instanceof FalseAssertion ? "assertion" : "action-error";
     this.note({ kind, property: move.action.name, instance: text, ...thrown(error) }, parent);
   }
 
-  note(found: Found, last: Node | readonly Node[]): void {
+  note(found: Found, last: SeenState | readonly SeenState[]): void {
     const { findings } = this.#result;
     if (findings.some((one) => isSameFinding(one, found))) return;
     const path = "level" in last ? pathTo(last) : last;

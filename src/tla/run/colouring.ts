@@ -6,7 +6,7 @@
  * contain it. Nothing here may depend on the name or the order of a symmetric value, or an orbit would be stored twice.
  */
 import { hashOf } from "../values/hash.ts";
-import { Atom, FiniteSet, type Mapping, type Value } from "../values/value.ts";
+import { Atom, FiniteSet, type Mapping, type TlaValue } from "../values/value.ts";
 
 export interface Colouring {
   readonly hash: number;
@@ -28,7 +28,7 @@ export class Colourer {
     this.#atoms = atoms;
   }
 
-  colouringOf(state: Value): Colouring {
+  colouringOf(state: TlaValue): Colouring {
     this.#colours = this.#atoms.map(({ orbit }) => mixed(SEED.orbit, orbit));
     for (;;) {
       const colours = this.#colours;
@@ -48,7 +48,7 @@ export class Colourer {
     return sums.map((sum, atom) => mixed(this.#colours[atom], sum));
   }
 
-  #hashOf(value: Value): number {
+  #hashOf(value: TlaValue): number {
     if (typeof value !== "object") return hashOf(value);
     if (value instanceof Atom) return value.orbit < 0 ? value.hash : this.#occurrenceOf(value);
     return value instanceof FiniteSet ? this.#hashOfSet(value) : this.#hashOfFunction(value);

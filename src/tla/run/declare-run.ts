@@ -6,7 +6,7 @@ import { NO_STATE } from "../compile/frame.ts";
 import { BeyondLimits, FalseAssertion, NoValue } from "../errors.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import { type Program, searchedIn } from "../program.ts";
-import { type Use, useOf } from "../terms/effects.ts";
+import { type OrderDependence, useOf } from "../terms/effects.ts";
 import { expectSupported } from "../terms/supported.ts";
 import { merged } from "../tlc-walks/merge.ts";
 import { Walker } from "../tlc-walks/walker.ts";
@@ -90,7 +90,7 @@ function translatingErrors<T>(run: () => T): T {
 }
 
 /** Returns the first construct that needs the ordered search, or null if the engine can check the program. */
-export function orderIn(program: Program, hasLiveness: boolean): Use {
+export function orderIn(program: Program, hasLiveness: boolean): OrderDependence {
   const { invariants, properties, view, periodic, possible, postconditions } = program;
   const searched = searchedIn(program);
   const all = [...searched, ...postconditions];

@@ -7,7 +7,7 @@
  */
 import { note } from "../../spec/notes.ts";
 import { type Program, searchedIn } from "../program.ts";
-import { type Use, useOf } from "../terms/effects.ts";
+import { type OrderDependence, useOf } from "../terms/effects.ts";
 import { type Term, termsOutside } from "../terms/term.ts";
 import { GETTERS } from "./operators.ts";
 
@@ -21,7 +21,7 @@ interface DepthFirstFacts {
 
 /** An operator through which a bound may have cut off states that are within the bound. */
 interface Doubt {
-  readonly use: NonNullable<Use>;
+  readonly use: NonNullable<OrderDependence>;
   readonly reason: string;
   readonly remedy: string;
 }
@@ -67,7 +67,7 @@ function doubtAbout(program: Program, { cutting, hasShorterPath }: DepthFirstFac
 }
 
 /** Finds TLCGet("diameter"), or TLCGet("stats") together with the name of that field. */
-function diameterIn({ names }: Program, formulas: readonly Term[]): Use {
+function diameterIn({ names }: Program, formulas: readonly Term[]): OrderDependence {
   // A term that is only printed or logged bounds nothing.
   const terms = termsOutside(formulas, (term) => isOutput(term) && useOf([term], ["set"]) === null);
   const hasField = terms.some((term) => term.kind === "value" && term.value === names.string("diameter"));

@@ -1,24 +1,24 @@
 /** The instances of actions, in the order in which TLC tries them. */
-import type { Solver } from "../compile/compiler.ts";
+import type { ActionSolver } from "../compile/compiler.ts";
 import type { TlaAction } from "../model/split.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import { childrenOf, localsOf } from "../terms/term.ts";
 import { compare, tolerantly } from "../values/order.ts";
-import type { Value } from "../values/value.ts";
+import type { TlaValue } from "../values/value.ts";
 
-export interface Move {
+export interface SolvableInstance {
   readonly action: TlaAction;
-  readonly row: readonly Value[];
-  readonly solve: Solver;
+  readonly row: readonly TlaValue[];
+  readonly solve: ActionSolver;
 }
 
-export function movesOf({ actions, program }: TlaModel): Move[] {
+export function movesOf({ actions, program }: TlaModel): SolvableInstance[] {
   const ranked = actions.flatMap((action) => {
     const { term, path, locals, rows } = action;
     const solve = program.compiler.solver(term, locals, "next");
     // TLC's order is that of the disjuncts and bound values chosen on the way down from Next. Within one `\E`, the
     // first name varies fastest, so the names are reversed.
-    const rankOf = (row: readonly Value[]): Value[] =>
+    const rankOf = (row: readonly TlaValue[]): TlaValue[] =>
       path.slice(0, -1).flatMap((above, at) =>
         above.kind === "binder"
           ? localsOf(above)

@@ -1,13 +1,13 @@
 /** The operators of TLC and TLCExt that read or change TLC's run-time state, such as registers and statistics. */
 import type { Frame } from "../compile/frame.ts";
 import { BeyondLimits, fail } from "../errors.ts";
-import { type Callback, type Entry, type Host, having, type Native } from "../library/native.ts";
+import { type Callback, type Host, having, type Native, type NativeDefinition } from "../library/native.ts";
 import { apply, fromEntries, itemsOf } from "../values/functions.ts";
-import { expected, force, type Result, truth } from "../values/lazy.ts";
+import { expected, force, type LazyValue, truth } from "../values/lazy.ts";
 import { setOf } from "../values/order.ts";
 import { members } from "../values/sets.ts";
 import { textOf } from "../values/text.ts";
-import { isString, tupleOf, type Value } from "../values/value.ts";
+import { isString, type TlaValue, tupleOf } from "../values/value.ts";
 
 class OutsideSearch extends BeyondLimits {}
 
@@ -18,24 +18,24 @@ function expectKnown({ run }: Host, what: string): void {
     );
 }
 
-function recordOf({ names }: Host, fields: Readonly<Record<string, Value>>): Value {
+function recordOf({ names }: Host, fields: Readonly<Record<string, TlaValue>>): TlaValue {
   return fromEntries(Object.entries(fields).map(([name, value]) => [names.string(name), value]));
 }
 
-function stateOf(host: Host, values: readonly Value[]): Value {
+function stateOf(host: Host, values: readonly TlaValue[]): TlaValue {
   return recordOf(host, Object.fromEntries(host.variables.map(({ name, index }) => [name, values[index]])));
 }
 
-function keyOf(given: Result): Value {
+function keyOf(given: LazyValue): TlaValue {
   if (typeof given === "number" ? given >= 0 : isString(given) && given.text.startsWith("s:"))
-    return given as Value;
+    return given as TlaValue;
   if (!isString(given)) return expected("a register number (0 or greater)", given);
   throw new BeyondLimits(
     `computing the key ${textOf(given)} of TLCGet or TLCSet is not supported; write the key as a string literal`,
   );
 }
 
-function read(host: Host, key: Result): Value | undefined {
+function read(host: Host, key: LazyValue): TlaValue | undefined {
   if (host.run.writesRegisters) expectKnown(host, `register ${textOf(keyOf(key))}`);
   const value = host.run.registers.get(keyOf(key));
   // A symmetric model value in a register breaks symmetry. `readsOrder` ignores a list of one value, so pass it twice.
@@ -44,7 +44,7 @@ function read(host: Host, key: Result): Value | undefined {
 }
 
 /** Writes a register. Outside the search, the write is skipped and an OutsideSearch error from `value` is ignored. */
-function write({ run }: Host, key: Result, value: () => Result): true {
+function write({ run }: Host, key: LazyValue, value: () => LazyValue): true {
   try {
     const entry = [keyOf(key), force(value())] as const;
     if (run.isLive) run.registers = new Map(run.registers).set(...entry);
@@ -60,10 +60,10 @@ function statistics(host: Host) {
 }
 
 /** Returns the numbered or the named registers. Each value is a sequence with an item for each worker that has set it. */
-function allOf(host: Host, areNamed: boolean): Value {
+function allOf(host: Host, areNamed: boolean): TlaValue {
   const { registers, otherRegisters, worker } = host.run;
   const keys = new Set([registers, ...otherRegisters].flatMap((one) => [...one.keys()]));
-  const valuesOf = (key: Value): Value[] =>
+  const valuesOf = (key: TlaValue): TlaValue[] =>
     otherRegisters
       .map((one) => one.get(key))
       .toSpliced(worker, 0, read(host, key))
@@ -73,9 +73,13 @@ function allOf(host: Host, areNamed: boolean): Value {
   );
 }
 
-function getter(key: string, effects: Native["effects"], valueIn: (host: Host) => Value): [string, Native] {
+function getter(
+  key: string,
+  effects: Native["effects"],
+  valueIn: (host: Host) => TlaValue,
+): [string, Native] {
   const name = `TLCGet("${key}")`;
-  function run(this: Host): Value {
+  function run(this: Host): TlaValue {
     expectKnown(this, name);
     return valueIn(this);
   }
@@ -97,7 +101,7 @@ export const GET_REGISTER: Native = {
   name: "TLCGet of a register",
   arities: [0],
   effects: ["get"],
-  run(key: Result) {
+  run(key: LazyValue) {
     return (
       read(this, key) ??
       fail(`TLCGet(${textOf(keyOf(key))}) has no value; call TLCSet first, for example in an ASSUME`)
@@ -110,7 +114,7 @@ export const SET_REGISTER: Native = {
   name: "TLCSet",
   arities: [0, 0],
   effects: ["set"],
-  run(key: Result, value: Callback) {
+  run(key: LazyValue, value: Callback) {
     return write(this, key, value);
   },
 };
@@ -119,7 +123,7 @@ export const EXIT: Native = {
   name: 'TLCSet("exit")',
   arities: [0, 0],
   effects: ["set", "ordered"],
-  run(_: Result, isOver: Callback) {
+  run(_: LazyValue, isOver: Callback) {
     if (this.run.isLive && truth(isOver())) this.run.mustExit = true;
     return true;
   },
@@ -129,14 +133,14 @@ export const JavaTime = having(["ordered"], function () {
   return Math.floor(this.run.now / 1000);
 });
 
-export const EXTENDED: Readonly<Record<string, Entry>> = {
+export const EXTENDED: Readonly<Record<string, NativeDefinition>> = {
   TLCGetOrDefault: having(["get"], function (key, otherwise) {
     return read(this, key) ?? otherwise;
   }),
   TLCGetAndSet: {
     arities: [0, 2, 0, 0],
     effects: ["get", "set"],
-    run(key: Result, change: Callback, value: Result, otherwise: Result) {
+    run(key: LazyValue, change: Callback, value: LazyValue, otherwise: LazyValue) {
       const old = read(this, key) ?? otherwise;
       return write(this, key, () => change(old, value)) && old;
     },

@@ -4,11 +4,11 @@
  */
 import { same } from "../values/order.ts";
 import { isImage, type Symmetry } from "../values/symmetry.ts";
-import type { Atom, Value } from "../values/value.ts";
+import type { Atom, TlaValue } from "../values/value.ts";
 import { Colourer, type Colouring } from "./colouring.ts";
 
 interface ColouredState extends Pick<Colouring, "colours"> {
-  readonly key: Value;
+  readonly key: TlaValue;
 }
 
 interface Entry<Item> extends ColouredState {
@@ -28,7 +28,7 @@ export class Orbits<Item> {
   }
 
   /** Returns the item of the orbit of `key`. For a new orbit, stores the result of `create`: an equal key, and an item. */
-  itemOf(key: Value, create: () => readonly [key: Value, item: Item]): Item {
+  itemOf(key: TlaValue, create: () => readonly [key: TlaValue, item: Item]): Item {
     const { hash, colours } = this.#colourer.colouringOf(key);
     const first = this.#entries.get(hash);
     for (let entry = first; entry !== undefined; entry = entry.next)

@@ -12,17 +12,17 @@ import { NoValue } from "../errors.ts";
 import type { Program } from "../program.ts";
 import { useOf } from "../terms/effects.ts";
 import type { Moment } from "./run.ts";
-import { frameOf, type Node, Seen } from "./seen.ts";
+import { frameOf, OrderedStateSet, type SeenState } from "./seen.ts";
 
 interface Vertex {
-  readonly node: Node;
+  readonly node: SeenState;
   readonly moment: Moment;
   /** The stored state that represents `node`. Under a VIEW the two may differ. */
-  readonly stored: Node;
+  readonly stored: SeenState;
 }
 
 interface Lasso {
-  readonly path: readonly Node[];
+  readonly path: readonly SeenState[];
   readonly about: Pick<OrderedFinding, "message" | "ending">;
 }
 
@@ -38,7 +38,7 @@ export class OrderedGraph {
   readonly #vertices: Vertex[] = [];
   readonly #initial: number[] = [];
   /** Maps an expanded state to its own vertex, followed by the vertices of its successors. */
-  readonly #targets = new Map<Node, number[]>();
+  readonly #targets = new Map<SeenState, number[]>();
   #steps: Omit<Vertex, "moment">[] = [];
   /** Whether some state was reached at two different depths, so that TLCGet("level") is ambiguous for it. */
   #hasTwoLevels = false;
@@ -50,13 +50,13 @@ export class OrderedGraph {
   }
 
   /** Returns the graph of one random walk. Every counterexample in this graph is a behaviour of the spec. */
-  static ofWalk(program: Program, walk: readonly Node[]): OrderedGraph {
+  static ofWalk(program: Program, walk: readonly SeenState[]): OrderedGraph {
     const [graph, seen] = [
       new OrderedGraph(program, false),
-      new Seen({ ...program, view: null }, false, false),
+      new OrderedStateSet({ ...program, view: null }, false, false),
     ];
     const stored = walk.map((node) => seen.add(node).stored);
-    const successors = new Map(stored.map((node): [Node, number[]] => [node, []]));
+    const successors = new Map(stored.map((node): [SeenState, number[]] => [node, []]));
     for (let at = 1; at < walk.length; at++) successors.get(stored[at - 1])!.push(at);
     graph.add(walk[0], stored[0]);
     for (const [node, places] of successors) {
@@ -67,14 +67,14 @@ export class OrderedGraph {
   }
 
   /** Adds an initial state, or a successor of the state that is being expanded. */
-  add(node: Node, stored: Node): void {
+  add(node: SeenState, stored: SeenState): void {
     this.#hasTwoLevels ||= node.level !== stored.level;
     const step = { node: this.#usesView ? node : { ...node, values: stored.values }, stored };
     if (node.parent !== null) this.#steps.push(step);
     else this.#initial.push(...this.#numbered([step]));
   }
 
-  close(node: Node): void {
+  close(node: SeenState): void {
     this.#targets.set(node, this.#numbered([{ node, stored: node }, ...this.#steps]));
     this.#steps = [];
   }
@@ -124,7 +124,7 @@ export class OrderedGraph {
   #graph(mustStop: () => boolean): StateGraph {
     const vertices = this.#vertices;
     // A state that was still queued when TLCSet("exit") ended the search can only stutter.
-    const targetsOf = (stored: Node): readonly number[] => this.#targets.get(stored) ?? [];
+    const targetsOf = (stored: SeenState): readonly number[] => this.#targets.get(stored) ?? [];
     const standsFor = vertices.map(({ stored }, at) => (this.#readsRun ? at : (targetsOf(stored)[0] ?? at)));
     const [first, made, by]: [number[], number[], number[]] = [[], [], []];
     for (const [at, { stored }] of vertices.entries()) {

@@ -7,20 +7,20 @@
 import type { OrderSite } from "../../spec/errors.ts";
 import type { OrderedOptions, OrderedResult } from "../../spec/model/ordered.ts";
 import { collectingOrderSites, takeOrderRead } from "../../spec/values/order-reads.ts";
-import type { Solver } from "../compile/compiler.ts";
+import type { ActionSolver } from "../compile/compiler.ts";
 import type { Frame } from "../compile/frame.ts";
 import { valuesIn } from "../model/sample.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import { searchedIn } from "../program.ts";
 import { useOf } from "../terms/effects.ts";
 import { LEVEL } from "../terms/level.ts";
-import { Checks, emptyResult } from "./checks.ts";
+import { emptyResult, FormulaChecks } from "./checks.ts";
 import { mustRepeatByLevels } from "./depth-first.ts";
-import { type Move, movesOf } from "./moves.ts";
+import { movesOf, type SolvableInstance } from "./moves.ts";
 import { OrderedGraph } from "./ordered-graph.ts";
 import { registerOrderIn } from "./register-order.ts";
 import { LIVE } from "./run.ts";
-import { frameOf, type Node, pathTo, Seen } from "./seen.ts";
+import { frameOf, OrderedStateSet, pathTo, type SeenState } from "./seen.ts";
 import { StateDump } from "./state-dump.ts";
 
 export function searchInOrder(tla: TlaModel, options: OrderedOptions): OrderedResult {
@@ -49,11 +49,11 @@ class OrderedSearch {
   readonly #tla: TlaModel;
   readonly #options: OrderedOptions;
   readonly #result: OrderedResult;
-  readonly #seen: Seen;
+  readonly #seen: OrderedStateSet;
   readonly #graph: OrderedGraph | null;
   readonly #dump: StateDump | null;
-  readonly #checks: Checks;
-  #found: Node[] = [];
+  readonly #checks: FormulaChecks;
+  #found: SeenState[] = [];
   #hasReadOrder = false;
   /** Whether a stored state was reached again at a lower level. Only a depth-first search can do that. */
   #hasShorterPath = false;
@@ -64,13 +64,13 @@ class OrderedSearch {
     this.#options = options;
     const { dump } = options;
     this.#dump = dump ? new StateDump(tla, dump.dot, dump.open(dump.file)) : null;
-    this.#seen = new Seen(program, options.usesView, isSymmetric);
+    this.#seen = new OrderedStateSet(program, options.usesView, isSymmetric);
     this.#graph = options.properties.some(({ decide }) => decide)
       ? new OrderedGraph(program, options.usesView)
       : null;
     this.#result = emptyResult(tla, isSymmetric);
     program.run.counts = this.#result.counts;
-    this.#checks = new Checks(tla, options, this.#result);
+    this.#checks = new FormulaChecks(tla, options, this.#result);
   }
 
   /** Runs the search. Returns null if the spec turns out to be asymmetric, so that symmetry must not be applied. */
@@ -121,7 +121,7 @@ class OrderedSearch {
     }
   }
 
-  #endsBefore(node: Node): boolean {
+  #endsBefore(node: SeenState): boolean {
     const { run } = this.#tla.program;
     const result = this.#result;
     run.now = Date.now();
@@ -136,14 +136,14 @@ class OrderedSearch {
   }
 
   /** Returns the states of a level that a simulation expands. */
-  #sampled(level: readonly Node[]): readonly Node[] {
+  #sampled(level: readonly SeenState[]): readonly SeenState[] {
     const { sample } = this.#options;
     if (sample === null || level.length <= sample.width) return level;
     const drawn = (at: number): number => (Math.imul(at + sample.seed, 0x9e3779b1) >>> 0) / 2 ** 32;
     return level.filter((_, at) => drawn(at) < sample.width / level.length);
   }
 
-  #expand(node: Node, moves: Iterable<Move>): void {
+  #expand(node: SeenState, moves: Iterable<SolvableInstance>): void {
     const { counts, actions } = this.#result;
     const enabled = new Set<string>();
     this.#tla.program.run.trace = () => pathTo(node).map(({ values }) => values);
@@ -162,7 +162,7 @@ class OrderedSearch {
   }
 
   /** Adds the initial states, or the successors of `parent` by one move. Returns false if the action fails. */
-  #solve(solve: Solver, parent: Node | null, move: Move | null): boolean {
+  #solve(solve: ActionSolver, parent: SeenState | null, move: SolvableInstance | null): boolean {
     const { program } = this.#tla;
     const add = (built: Frame): boolean => {
       // After an error, the action is evaluated again with effects off to locate the error. Add no states then.
@@ -180,7 +180,7 @@ class OrderedSearch {
     }
   }
 
-  #add(node: Node): void {
+  #add(node: SeenState): void {
     const { counts, levels } = this.#result;
     const { parent, level } = node;
     const tests = this.#checks.tests;

@@ -3,13 +3,13 @@
  * evaluated for sampling, audits and replays. Those evaluations have no effects, and are refused if they read a value
  * that only the search knows.
  */
-import type { Counts } from "../../spec/model/ordered.ts";
-import type { Value } from "../values/value.ts";
+import type { TlcStatistics } from "../../spec/model/ordered.ts";
+import type { TlaValue } from "../values/value.ts";
 
 export interface Moment {
-  readonly counts: Counts;
+  readonly counts: TlcStatistics;
   /** Immutable: a write replaces the whole map. */
-  readonly registers: ReadonlyMap<Value, Value>;
+  readonly registers: ReadonlyMap<TlaValue, TlaValue>;
 }
 
 export class Run {
@@ -21,7 +21,7 @@ export class Run {
   isKnown = false;
   /** Whether the search writes registers. If it does not, they keep the values that the assumptions set. */
   writesRegisters = true;
-  counts: Counts = { generated: 0, distinct: 0, queue: 0, initial: 0, diameter: 1 };
+  counts: TlcStatistics = { generated: 0, distinct: 0, queue: 0, initial: 0, diameter: 1 };
   registers: Moment["registers"] = new Map();
   /** In a simulation: the number of this worker, and the last known registers of the others, in their order. */
   worker = 0;
@@ -33,9 +33,9 @@ export class Run {
   now = Date.now();
   startedAt = this.now;
   /** Returns the path to the state that is being expanded, or the trace for which an ALIAS is evaluated. */
-  trace: (() => readonly (readonly Value[])[]) | null = null;
+  trace: (() => readonly (readonly TlaValue[])[]) | null = null;
   /** The first trace that the ordered search has reported. */
-  counterexample: readonly { readonly values: readonly Value[]; readonly action: string }[] = [];
+  counterexample: readonly { readonly values: readonly TlaValue[]; readonly action: string }[] = [];
   /** Called when a Print is evaluated while effects are disabled. */
   onLostPrint = (): void => {};
 

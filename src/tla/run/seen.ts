@@ -4,37 +4,37 @@ import { Frame } from "../compile/frame.ts";
 import type { Program } from "../program.ts";
 import { factsOf } from "../terms/level.ts";
 import { storedCodeOf } from "../values/code.ts";
-import { Mapping, tupleOf, type Value } from "../values/value.ts";
-import type { Move } from "./moves.ts";
+import { Mapping, type TlaValue, tupleOf } from "../values/value.ts";
+import type { SolvableInstance } from "./moves.ts";
 import { Orbits } from "./orbits.ts";
 
-export interface Node {
-  readonly values: readonly Value[];
+export interface SeenState {
+  readonly values: readonly TlaValue[];
   readonly level: number;
   /** `parent` and `move` are null for an initial state. */
-  readonly parent: Node | null;
-  readonly move: Move | null;
+  readonly parent: SeenState | null;
+  readonly move: SolvableInstance | null;
 }
 
-export function frameOf({ values, level }: Node, next: Node | null = null): Frame {
+export function frameOf({ values, level }: SeenState, next: SeenState | null = null): Frame {
   const frame = Frame.of(values, level);
   frame.next = next && frameOf(next);
   return frame;
 }
 
-export function pathTo(last: Node | null): Node[] {
-  const path: Node[] = [];
+export function pathTo(last: SeenState | null): SeenState[] {
+  const path: SeenState[] = [];
   for (let node = last; node !== null; node = node.parent) path.push(node);
   return path.reverse();
 }
 
-export class Seen {
-  readonly #nodes = new Map<string, Node>();
+export class OrderedStateSet {
+  readonly #nodes = new Map<string, SeenState>();
   readonly #numbers = new Map<string, number>();
-  readonly #values: Value[] = [];
+  readonly #values: TlaValue[] = [];
   /** Replaces `#nodes` under SYMMETRY. */
-  readonly #orbits: Orbits<Node> | null;
-  readonly #viewOf: (node: Node) => readonly Value[];
+  readonly #orbits: Orbits<SeenState> | null;
+  readonly #viewOf: (node: SeenState) => readonly TlaValue[];
 
   constructor(
     { symmetry, view, compiler }: Pick<Program, "symmetry" | "view" | "compiler">,
@@ -52,10 +52,10 @@ export class Seen {
   }
 
   /** Stores a state if it is new. Returns the stored representative. */
-  add(node: Node): { readonly stored: Node; readonly isNew: boolean } {
+  add(node: SeenState): { readonly stored: SeenState; readonly isNew: boolean } {
     const view = this.#viewOf(node);
     let isNew = false;
-    const store = (): Node => {
+    const store = (): SeenState => {
       isNew = true;
       return { ...node, values: this.#interned(node.values) };
     };
@@ -66,11 +66,11 @@ export class Seen {
     return { stored, isNew };
   }
 
-  #interned(values: readonly Value[]): Value[] {
+  #interned(values: readonly TlaValue[]): TlaValue[] {
     return values.map((value) => this.#values[this.#numberOf(value)]);
   }
 
-  #numberOf(value: Value): number {
+  #numberOf(value: TlaValue): number {
     const code = storedCodeOf(value);
     if (!this.#numbers.has(code)) this.#numbers.set(code, this.#values.push(value) - 1);
     return this.#numbers.get(code)!;
@@ -78,6 +78,6 @@ export class Seen {
 }
 
 /** Splits a VIEW tuple into its length and items, which are cheaper to intern. A non-tuple gets the length -1. */
-function partsOf(view: Value): readonly Value[] {
+function partsOf(view: TlaValue): readonly TlaValue[] {
   return view instanceof Mapping && view.keys === null ? [view.values.length, ...view.values] : [-1, view];
 }

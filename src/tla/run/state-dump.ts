@@ -1,10 +1,10 @@
 /** Writes the states of the ordered search in the formats of TLC's `-dump`. States are numbered from 1. */
 
-import type { Dump, Write } from "../../spec/model/ordered.ts";
+import type { Dump, WriteText } from "../../spec/model/ordered.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import type { Program } from "../program.ts";
 import { quoted, textOf } from "../values/text.ts";
-import type { Node } from "./seen.ts";
+import type { SeenState } from "./seen.ts";
 import { callOf } from "./trace.ts";
 
 const HEADER = `strict digraph DiskGraph {
@@ -18,13 +18,13 @@ color="white";
 export class StateDump {
   readonly #tla: TlaModel;
   readonly #dot: Dump["dot"];
-  readonly #write: Write;
-  /** Each state's number in the dump. A state outside the constraints has no stored Node, so its text is the key. */
-  readonly #numbers = new Map<Node | string, number>();
+  readonly #write: WriteText;
+  /** Each state's number in the dump. A state outside the constraints has no stored SeenState, so its text is the key. */
+  readonly #numbers = new Map<SeenState | string, number>();
   readonly #colours = new Map<string, number>();
   readonly #ranks: string[] = [];
 
-  constructor(tla: TlaModel, dot: Dump["dot"], write: Write) {
+  constructor(tla: TlaModel, dot: Dump["dot"], write: WriteText) {
     this.#tla = tla;
     this.#dot = dot;
     this.#write = write;
@@ -32,7 +32,7 @@ export class StateDump {
   }
 
   /** Writes a state and the step to it. `stored` is null if the state is outside the constraints. */
-  add(node: Node, stored: Node | null): void {
+  add(node: SeenState, stored: SeenState | null): void {
     const { parent, move, level } = node;
     if (stored === null && (parent === null || !this.#dot?.includes("constrained"))) return;
     const key = stored ?? stateText(this.#tla.program, node);
@@ -68,7 +68,7 @@ export class StateDump {
   }
 }
 
-export function stateText({ variables }: Program, { values }: Node): string {
+export function stateText({ variables }: Program, { values }: SeenState): string {
   const bullet = variables.length === 1 ? "" : "/\\ ";
   return variables.map(({ name, index }) => `${bullet}${name} = ${textOf(values[index])}`).join("\n");
 }

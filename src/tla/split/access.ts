@@ -9,13 +9,13 @@
 
 import { State, type StateView } from "../../spec/state/state.ts";
 import type { Id } from "../../spec/values/ids.ts";
-import { type Assigned, Frame, KEPT, LEVEL_INDEX, type Watcher } from "../compile/frame.ts";
+import { type Assigned, Frame, KEPT, LEVEL_INDEX, type PartWatcher } from "../compile/frame.ts";
 import { BeyondLimits, NoValue } from "../errors.ts";
-import { force, type Result } from "../values/lazy.ts";
+import { force, type LazyValue } from "../values/lazy.ts";
 import { tolerantly } from "../values/order.ts";
-import type { Value } from "../values/value.ts";
-import { type Fallbacks, fallbacksOf, type Layout, type Part } from "./layout.ts";
-import { addWrites, changedView, type Parts, viewOf, type Write } from "./views.ts";
+import type { TlaValue } from "../values/value.ts";
+import { type Fallbacks, fallbacksOf, type PartLayout, type VariablePart } from "./layout.ts";
+import { addWrites, changedView, type PartAssignment, type SplitPartReader, viewOf } from "./views.ts";
 
 /** Reads the stored values of a state by slot. */
 interface Reader {
@@ -24,13 +24,16 @@ interface Reader {
 }
 
 /** In a plain evaluation, the engine converts the values itself, with encoder.ts. */
-const UNCONVERTED = { encode: (value: Value): unknown => value, decode: (part: unknown) => part as Value };
+const UNCONVERTED = {
+  encode: (value: TlaValue): unknown => value,
+  decode: (part: unknown) => part as TlaValue,
+};
 
 /** Returns a reader for a state. A state without pending writes is read directly from storage, which is faster. */
-export function readerOf(layout: Layout, state: StateView): Reader {
+export function readerOf(layout: PartLayout, state: StateView): Reader {
   const source = state instanceof State ? State.sourceOfReturned(state) : null;
   if (source?.onRead === null && State.operationsOf(state as State).length === 0) return source;
-  const untyped = state as { get(part: Pick<Part, "kind">, ...owners: readonly Id[]): unknown };
+  const untyped = state as { get(part: Pick<VariablePart, "kind">, ...owners: readonly Id[]): unknown };
   return {
     isPlain: source?.isPlain,
     read(slot) {
@@ -42,26 +45,26 @@ export function readerOf(layout: Layout, state: StateView): Reader {
 }
 
 /** The changes of one step. `fallbacks` is null if the fallback cell does not change. */
-export interface Step {
-  readonly writes: readonly Write[];
+export interface StepWrites {
+  readonly writes: readonly PartAssignment[];
   readonly fallbacks: readonly unknown[] | null;
 }
 
 const FALLBACK = new Error("bug in dscheck: a value of an unexpected shape was not handled");
 
-export class Access implements Parts {
+export class Access implements SplitPartReader {
   declare readonly frame: Frame;
-  declare readonly layout: Layout;
+  declare readonly layout: PartLayout;
   declare readonly state: Reader;
   declare readonly store: typeof UNCONVERTED;
   declare readonly fallbacks: Fallbacks;
   /** The parts that were read so far, each followed by its value. Null under symmetry; see `stepTo`. */
-  declare readonly known: Value[] | null;
+  declare readonly known: TlaValue[] | null;
   /** Indexes of the variables that are assumed, but not yet proven, to have no fallback value. -1 means all. */
   declare readonly supposed: number[];
-  declare watcher: Watcher | null;
+  declare watcher: PartWatcher | null;
 
-  constructor(layout: Layout, state: Reader, isCareful: boolean) {
+  constructor(layout: PartLayout, state: Reader, isCareful: boolean) {
     this.frame = new Frame((index) => this.load(index), 0, layout.splits.length);
     this.frame.isObserved = true;
     this.frame.parts = this;
@@ -83,7 +86,7 @@ export class Access implements Parts {
     return this.supposed.length === 0 || this.readFallbacks() === null;
   }
 
-  load(index: number): Result {
+  load(index: number): LazyValue {
     if (index === LEVEL_INDEX) {
       if (this.layout.level !== null) return this.state.read(this.layout.level.kind.firstSlot) as number;
       throw new BeyondLimits('TLCGet("level") is unavailable: dscheck records it only if the spec uses it');
@@ -95,7 +98,7 @@ export class Access implements Parts {
     return viewOf(split, this);
   }
 
-  read(number: number): Value {
+  read(number: number): TlaValue {
     const part = this.layout.parts[number];
     const stored = this.state.read(part.slot);
     if (stored === null) throw FALLBACK;
@@ -111,10 +114,10 @@ export class Access implements Parts {
     return value;
   }
 
-  stepTo(values: readonly (Assigned | undefined)[]): Step {
+  stepTo(values: readonly (Assigned | undefined)[]): StepWrites {
     const { splits } = this.layout;
     if (!this.supposed.includes(-1)) this.supposed.push(-1);
-    const writes: Write[] = [];
+    const writes: PartAssignment[] = [];
     let fallbacks = this.fallbacks?.toArray() ?? null;
     for (let index = 0; index < splits.length; index++) {
       const value = values[index]!;
@@ -137,7 +140,7 @@ export class Access implements Parts {
     };
   }
 
-  wasRead(part: number, value: Value): boolean {
+  wasRead(part: number, value: TlaValue): boolean {
     const known = this.known!;
     for (let at = 0; at < known.length; at += 2) if (known[at] === part) return known[at + 1] === value;
     return false;
@@ -145,9 +148,9 @@ export class Access implements Parts {
 }
 
 export function assigned(
-  { parts, store }: Layout,
+  { parts, store }: PartLayout,
   before: State,
-  writes: readonly (readonly [number, Value | null])[],
+  writes: readonly (readonly [number, TlaValue | null])[],
 ): State {
   const form = State.sourceOfReturned(before).isPlain === true ? UNCONVERTED : store;
   let state = before;
@@ -158,7 +161,7 @@ export function assigned(
   return state;
 }
 
-export function taken(layout: Layout, from: State, { writes, fallbacks }: Step): State {
+export function taken(layout: PartLayout, from: State, { writes, fallbacks }: StepWrites): State {
   if (fallbacks === null) return assigned(layout, from, writes);
   const emptied = layout.parts.flatMap(({ variable }, part) =>
     fallbacks[variable.index] === null ? [] : [[part, null] as const],
@@ -168,7 +171,7 @@ export function taken(layout: Layout, from: State, { writes, fallbacks }: Step):
 
 /** Calls `run` on the state `before`, or on the step to `after`. Nothing may use the Access after `run` returns. */
 export function accessing<T>(
-  layout: Layout,
+  layout: PartLayout,
   before: StateView,
   after: StateView | null,
   run: (access: Access) => T,
@@ -203,7 +206,7 @@ function changesFrom(first: Access, second: Access, after: StateView | null): Fr
   const { splits, parts, fallbacks } = first.layout;
   if (source.isKept === undefined || (fallbacks !== null && !source.isKept(fallbacks.kind.firstSlot)))
     return null;
-  const changed = (part: number): Value | undefined =>
+  const changed = (part: number): TlaValue | undefined =>
     source.isKept!(parts[part].slot) ? undefined : second.read(part);
   const next = new Frame((index) => changedView(splits[index], first, changed)!);
   next.before = first.frame;
@@ -212,7 +215,7 @@ function changesFrom(first: Access, second: Access, after: StateView | null): Fr
   return next;
 }
 
-export function joined(layout: Layout, partAt: (slot: number) => unknown): Value[] {
+export function joined(layout: PartLayout, partAt: (slot: number) => unknown): TlaValue[] {
   const access = new Access(layout, { read: partAt }, true);
   return tolerantly(() => layout.splits.map((_, index) => force(access.load(index))));
 }

@@ -12,9 +12,9 @@ import { HOLE, storedCodeOf } from "../values/code.ts";
 import { fromEntries } from "../values/functions.ts";
 import { hashOf } from "../values/hash.ts";
 import { same, setOf } from "../values/order.ts";
-import { Atom, FiniteSet, Mapping, type Value } from "../values/value.ts";
-import type { Layout } from "./layout.ts";
-import type { Store } from "./stored.ts";
+import { Atom, FiniteSet, Mapping, type TlaValue } from "../values/value.ts";
+import type { PartLayout } from "./layout.ts";
+import type { ValueStore } from "./stored.ts";
 
 /** The `encoded` of a value that contains no symmetric model value. Such a value is stored as its code. */
 const AS_CODE = "";
@@ -22,13 +22,13 @@ const AS_CODE = "";
 const BEYOND_ASCII = /[^\0-\x7f]/;
 
 export class Encoder implements Encoding {
-  readonly #store: Store;
+  readonly #store: ValueStore;
   readonly #fallbackSlot: number;
   /** The encoding that is being decoded, and the position in it. */
   #text = "";
   #at = 0;
 
-  constructor({ store, fallbacks }: Layout) {
+  constructor({ store, fallbacks }: PartLayout) {
     this.#store = store;
     this.#fallbackSlot = fallbacks?.kind.firstSlot ?? -1;
   }
@@ -36,19 +36,19 @@ export class Encoder implements Encoding {
   /** `part` is a value, null, or the List in the fallback cell. */
   encode(part: unknown): string {
     if (part === null) return tagged(TAG.null);
-    if (!isList(part)) return this.#encoded(part as Value);
+    if (!isList(part)) return this.#encoded(part as TlaValue);
     return tagged(TAG.list, part.size) + part.map((one) => this.encode(one)).join("");
   }
 
   hashOf(part: unknown): number {
-    return part === null || isList(part) ? 0 : hashOf(part as Value);
+    return part === null || isList(part) ? 0 : hashOf(part as TlaValue);
   }
 
   areSame(one: unknown, other: unknown): boolean {
-    return same(one as Value, other as Value);
+    return same(one as TlaValue, other as TlaValue);
   }
 
-  #encoded(value: Value): string {
+  #encoded(value: TlaValue): string {
     if (typeof value === "number") return tagged(TAG.integer, value >= 0 ? 2 * value : -2 * value - 1);
     if (typeof value === "boolean") return tagged(value ? TAG.true : TAG.false);
     const structure = this.#structure(value);
@@ -58,7 +58,7 @@ export class Encoder implements Encoding {
     return tagged(TAG.string, bytes.length) + bytes;
   }
 
-  #structure(value: Value): string {
+  #structure(value: TlaValue): string {
     if (typeof value !== "object" || this.#store.sets.length === 0) return AS_CODE;
     value.encoded ??= value instanceof Atom ? this.#ofAtom(value) : this.#ofCollection(value);
     return value.encoded;
@@ -71,8 +71,8 @@ export class Encoder implements Encoding {
   }
 
   #ofCollection(value: FiniteSet | Mapping): string {
-    const isSymmetric = (one: Value): boolean => this.#structure(one) !== AS_CODE;
-    const encoded = (one: Value): string => this.#encoded(one);
+    const isSymmetric = (one: TlaValue): boolean => this.#structure(one) !== AS_CODE;
+    const encoded = (one: TlaValue): string => this.#encoded(one);
     if (value instanceof FiniteSet)
       return value.members.some(isSymmetric) ? listed(TAG.set, value.members.map(encoded).sort()) : AS_CODE;
     const { keys, values } = value;
@@ -100,10 +100,10 @@ export class Encoder implements Encoding {
   }
 
   /** Decodes the next value. It is null for a part of a variable that has a fallback value. */
-  #next(): Value {
+  #next(): TlaValue {
     const start = this.#at;
     const tag = this.#text.charCodeAt(this.#at++);
-    if (tag <= TAG.true) return (tag === TAG.null ? null : tag === TAG.true) as Value;
+    if (tag <= TAG.true) return (tag === TAG.null ? null : tag === TAG.true) as TlaValue;
     const number = this.#number();
     if (tag === TAG.integer) return number % 2 === 0 ? number / 2 : -(number + 1) / 2;
     if (tag === TAG.modelValue) return this.#store.atomOf(number, this.#number());
@@ -131,8 +131,8 @@ export class Encoder implements Encoding {
         values.map((item) => (item === HOLE ? this.#next() : item)),
       );
     }
-    const members: Value[] = [];
-    const entries: [Value, Value][] = [];
+    const members: TlaValue[] = [];
+    const entries: [TlaValue, TlaValue][] = [];
     for (let left = length; left > 0; left--)
       if (tag === TAG.set) members.push(this.#next());
       else entries.push([this.#next(), this.#next()]);

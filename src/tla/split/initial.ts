@@ -1,24 +1,24 @@
 /** Turns the values of initial states into states of the engine, one at a time. */
 import type { State } from "../../spec/state/state.ts";
-import type { Value } from "../values/value.ts";
+import type { TlaValue } from "../values/value.ts";
 import { Access, assigned, readerOf, taken } from "./access.ts";
-import type { Layout } from "./layout.ts";
-import { addWrites, type Write } from "./views.ts";
+import type { PartLayout } from "./layout.ts";
+import { addWrites, type PartAssignment } from "./views.ts";
 
 /** Yields the initial states. If two consecutive states agree on their first variables, those are written only once. */
 export function* initialStates(
-  layout: Layout,
+  layout: PartLayout,
   blank: State,
-  all: readonly (readonly Value[])[],
+  all: readonly (readonly TlaValue[])[],
 ): Generator<State> {
   const access = new Access(layout, readerOf(layout, blank), false);
   /** `made[i]` is the state in which the variables before index i are assigned. */
   const made = [blank];
-  let before: readonly Value[] = [];
+  let before: readonly TlaValue[] = [];
   for (const values of all) {
     let index = 0;
     while (index < values.length && values[index] === before[index]) index++;
-    const writes = values.slice(index).map((): Write[] => []);
+    const writes = values.slice(index).map((): PartAssignment[] => []);
     const fits = writes.every((some, at) =>
       addWrites(layout.splits[index + at], values[index + at], null, some),
     );

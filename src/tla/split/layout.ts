@@ -16,18 +16,18 @@ import type { Cell } from "../../spec/state/variables.ts";
 import { type Id, type IdSet, membersOf } from "../../spec/values/ids.ts";
 import type { Variable } from "../terms/term.ts";
 import { textOf } from "../values/text.ts";
-import { Atom, hasSymmetric, keysOf, Mapping, type Value } from "../values/value.ts";
-import { type Shape, symmetricIn } from "./shape.ts";
-import type { Store } from "./stored.ts";
-import { nothingJoined, type Split } from "./views.ts";
+import { Atom, hasSymmetric, keysOf, Mapping, type TlaValue } from "../values/value.ts";
+import { type SplitShape, symmetricIn } from "./shape.ts";
+import type { ValueStore } from "./stored.ts";
+import { type NumberedShape, nothingJoined } from "./views.ts";
 
-export interface Part {
+export interface VariablePart {
   readonly kind: StateVariable;
   readonly owners: readonly Id[];
   readonly slot: number;
   readonly variable: Variable;
   /** The keys that lead from the variable to this part. For a bucket, they lead to its collection. */
-  readonly keys: readonly Value[];
+  readonly keys: readonly TlaValue[];
 }
 
 /** The content of the fallback cell: each variable's fallback value or null, by index. Null if no variable has one. */
@@ -37,11 +37,11 @@ export function fallbacksOf(values: readonly unknown[]): Fallbacks {
   return values.every((one) => one === null) ? null : List(values);
 }
 
-export class Layout {
-  readonly store: Store;
-  readonly parts: Part[] = [];
-  readonly bySlot: ReadonlyMap<number, Part>;
-  readonly splits: readonly Split[];
+export class PartLayout {
+  readonly store: ValueStore;
+  readonly parts: VariablePart[] = [];
+  readonly bySlot: ReadonlyMap<number, VariablePart>;
+  readonly splits: readonly NumberedShape[];
   /** The cell that holds the fallback values. Null if no variable is split. */
   readonly fallbacks: Cell<Fallbacks> | null;
   /** The cell that holds TLCGet("level"). Null unless a formula uses it. */
@@ -50,7 +50,7 @@ export class Layout {
   readonly #kinds = new Map<string, StateVariable>();
   readonly #idSets = new Map<string, IdSet>();
 
-  constructor(model: Model, store: Store, plan: ReadonlyMap<Variable, Shape>) {
+  constructor(model: Model, store: ValueStore, plan: ReadonlyMap<Variable, SplitShape>) {
     this.#model = model;
     this.store = store;
     this.splits = [...plan].map(([variable, shape]) =>
@@ -64,7 +64,12 @@ export class Layout {
   }
 
   /** Declares the parts for the value at the path `keys`. `domain` is the variable's DOMAIN, or null for no keys. */
-  #split(variable: Variable, shape: Shape, keys: readonly Value[], domain: readonly Value[] | null): Split {
+  #split(
+    variable: Variable,
+    shape: SplitShape,
+    keys: readonly TlaValue[],
+    domain: readonly TlaValue[] | null,
+  ): NumberedShape {
     if (shape.kind === "whole") return { kind: "whole", part: this.#part(variable, keys, null, domain) };
     if (shape.kind === "sorted")
       return {
@@ -82,9 +87,9 @@ export class Layout {
 
   #part(
     variable: Variable,
-    keys: readonly Value[],
-    label: Value | null,
-    domain: readonly Value[] | null,
+    keys: readonly TlaValue[],
+    label: TlaValue | null,
+    domain: readonly TlaValue[] | null,
   ): number {
     const path = [...keys, ...(label instanceof Mapping ? label.values : [])];
     // The engine groups a part under its last owner id. Reverse the path, so that the outermost key comes last.
@@ -120,7 +125,7 @@ export class Layout {
 }
 
 /** Replaces each symmetric model value in a key by a placeholder such as `#0`, which names only its symmetry set. */
-function anonymous(key: Value): Value {
+function anonymous(key: TlaValue): TlaValue {
   if (key instanceof Atom) return key.orbit < 0 ? key : new Atom(`#${key.orbit}`, true, 0);
   return key instanceof Mapping ? new Mapping(key.keys, key.values.map(anonymous)) : key;
 }

@@ -14,27 +14,27 @@ import {
   keysOf,
   Mapping,
   mappingOf,
-  type Value,
+  type TlaValue,
 } from "../values/value.ts";
-import { Buckets, fieldOf } from "./buckets.ts";
+import { FieldBuckets, fieldOf } from "./buckets.ts";
 
-export type Collection = "set" | "function" | "bag";
+export type CollectionKind = "set" | "function" | "bag";
 
-export type Shape =
+export type SplitShape =
   | { readonly kind: "whole" }
   /** A function that always has the keys of `example`. */
-  | { readonly kind: "keyed"; readonly example: Mapping; readonly children: readonly Shape[] }
+  | { readonly kind: "keyed"; readonly example: Mapping; readonly children: readonly SplitShape[] }
   /** A set, or a function whose domain changes, with its members or keys sorted into buckets. */
-  | { readonly kind: "sorted"; readonly collection: Collection; readonly buckets: Buckets };
+  | { readonly kind: "sorted"; readonly collection: CollectionKind; readonly buckets: FieldBuckets };
 
 /** Hints from the text of the specification about how it uses its values. */
-export interface Usage {
+export interface UsageHints {
   /** The fields by which quantifiers select members, each with its number of uses. */
-  readonly sifted: ReadonlyMap<Value, number>;
+  readonly sifted: ReadonlyMap<TlaValue, number>;
   readonly subtractsBags: boolean;
 }
 
-export const WHOLE: Shape = { kind: "whole" };
+export const WHOLE: SplitShape = { kind: "whole" };
 
 /** The engine indexes a state variable by at most two owner ids (`perPair`). */
 export const OWNERS_MAX = 2;
@@ -49,7 +49,7 @@ const FEW_VALUES = 10;
 const MEMBERS_MIN = 6;
 
 /** Lists the symmetric model values in a key, in order. Null if a permutation may change that order, as in a set. */
-export function symmetricIn(key: Value): Atom[] | null {
+export function symmetricIn(key: TlaValue): Atom[] | null {
   if (!hasSymmetric(key)) return [];
   if (key instanceof Atom) return [key];
   if (!(key instanceof Mapping) || key.keys?.some(hasSymmetric)) return null;
@@ -58,12 +58,16 @@ export function symmetricIn(key: Value): Atom[] | null {
 }
 
 /** Returns a function that chooses a variable's shape from its values. `samples` has the values of all variables. */
-export function shaperOf(samples: readonly (readonly Value[])[], symmetry: Symmetry | null, usage: Usage) {
+export function shaperOf(
+  samples: readonly (readonly TlaValue[])[],
+  symmetry: Symmetry | null,
+  usage: UsageHints,
+) {
   // The domains of the variables that are functions. Members of such a domain are likely to be processes.
   const domains = samples.flatMap((values) => (haveOneDomain(values) ? [keysOf(values[0])] : []));
   return shapeOf;
 
-  function shapeOf(values: readonly Value[], parts = PARTS_MAX, owners = OWNERS_MAX): Shape {
+  function shapeOf(values: readonly TlaValue[], parts = PARTS_MAX, owners = OWNERS_MAX): SplitShape {
     if (haveOneDomain(values)) return keyed(values, parts, owners);
     if (parts < PARTS_MAX) return WHOLE;
     if (values.every((one) => one instanceof FiniteSet))
@@ -77,7 +81,7 @@ export function shaperOf(samples: readonly (readonly Value[])[], symmetry: Symme
     return sorted(isBag ? "bag" : "function", values.map(keysOf), owners);
   }
 
-  function keyed(values: readonly Mapping[], parts: number, owners: number): Shape {
+  function keyed(values: readonly Mapping[], parts: number, owners: number): SplitShape {
     const example = values[0];
     const keys = keysOf(example);
     const needed = keys.map((key) => symmetricIn(key)?.length ?? Number.POSITIVE_INFINITY);
@@ -85,7 +89,7 @@ export function shaperOf(samples: readonly (readonly Value[])[], symmetry: Symme
     if (symmetry?.preserves(new FiniteSet(keys)) === false) return WHOLE;
     // Each field of a record gets its own shape. Entries under other keys, such as processes, share one shape.
     const groups = keys.map((key, at) => (isString(key) ? key : needed[at]));
-    const shapes = new Map<unknown, Shape>();
+    const shapes = new Map<unknown, SplitShape>();
     for (const group of new Set(groups)) {
       const within = [
         ...new Set(values.flatMap((one) => one.values.filter((_, at) => groups[at] === group))),
@@ -97,21 +101,27 @@ export function shaperOf(samples: readonly (readonly Value[])[], symmetry: Symme
     return { kind: "keyed", example, children: groups.map((group) => shapes.get(group)!) };
   }
 
-  function sorted(collection: Collection, lists: readonly (readonly Value[])[], owners: number): Shape {
+  function sorted(
+    collection: CollectionKind,
+    lists: readonly (readonly TlaValue[])[],
+    owners: number,
+  ): SplitShape {
     const members = distinct(lists.flat()).filter((one) => one instanceof Mapping);
     if (members.length < MEMBERS_MIN || lists.every(({ length }) => length <= 2)) return WHOLE;
-    let fields: Value[] = [];
+    let fields: TlaValue[] = [];
     let labels: Mapping[] = [];
     for (const field of candidates(members)) {
       const finer = labelsOf(members, [...fields, field]);
       if (finer.length < PARTS_MAX && finer.every((label) => symmetricIn(label)!.length <= owners))
         [fields, labels] = [[...fields, field], finer];
     }
-    return labels.length < 2 ? WHOLE : { kind: "sorted", collection, buckets: new Buckets(fields, labels) };
+    return labels.length < 2
+      ? WHOLE
+      : { kind: "sorted", collection, buckets: new FieldBuckets(fields, labels) };
   }
 
   /** Returns the fields to bucket by, best first: tags such as `type`, processes, and fields that quantifiers test. */
-  function candidates(members: readonly Mapping[]): Value[] {
+  function candidates(members: readonly Mapping[]): TlaValue[] {
     const fields = new Set(members.flatMap((one) => one.keys?.filter(isString) ?? keysOf(one)));
     const scored = [...fields].map((field) => {
       const all = members.flatMap((one) => fieldOf(one, field) ?? []);
@@ -135,7 +145,7 @@ export function shaperOf(samples: readonly (readonly Value[])[], symmetry: Symme
   }
 
   /** Returns the bucket labels of `members`. Adds their images under symmetry, but stops at about PARTS_MAX labels. */
-  function labelsOf(members: readonly Mapping[], fields: readonly Value[]): Mapping[] {
+  function labelsOf(members: readonly Mapping[], fields: readonly TlaValue[]): Mapping[] {
     const labels = new Map<string, Mapping>();
     for (const member of members) {
       const keys = keysOf(member).filter((key) => fields.includes(key));
@@ -152,11 +162,11 @@ export function shaperOf(samples: readonly (readonly Value[])[], symmetry: Symme
   }
 }
 
-export function isCount(value: Value): boolean {
+export function isCount(value: TlaValue): boolean {
   return typeof value === "number" && value > 0;
 }
 
-export function hasKeysOf(example: Mapping, value: Value): value is Mapping {
+export function hasKeysOf(example: Mapping, value: TlaValue): value is Mapping {
   return (
     value instanceof Mapping &&
     value.values.length === example.values.length &&
@@ -164,15 +174,15 @@ export function hasKeysOf(example: Mapping, value: Value): value is Mapping {
   );
 }
 
-export function distinct(values: readonly Value[]): Value[] {
+export function distinct(values: readonly TlaValue[]): TlaValue[] {
   return [...new Map(values.map((value) => [codeOf(value), value])).values()];
 }
 
-function haveOneDomain(values: readonly Value[]): values is readonly Mapping[] {
+function haveOneDomain(values: readonly TlaValue[]): values is readonly Mapping[] {
   const [first] = values;
   return first instanceof Mapping && first.values.length > 0 && values.every((one) => hasKeysOf(first, one));
 }
 
-function isScalar(value: Value): boolean {
+function isScalar(value: TlaValue): boolean {
   return typeof value !== "object" || value instanceof Atom;
 }

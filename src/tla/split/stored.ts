@@ -11,26 +11,26 @@ import { Map as ImmutableMap, Set as ImmutableSet, isList, isSet, List } from "i
 import { type Id, type IdSet, indexOfId, isId, membersOf } from "../../spec/values/ids.ts";
 import { codeOf, HOLE, storedCodeOf, valueOfCode } from "../values/code.ts";
 import { entriesOf, fromEntries } from "../values/functions.ts";
-import type { Names } from "../values/names.ts";
+import type { AtomTable } from "../values/names.ts";
 import { setOf } from "../values/order.ts";
-import { Atom, FiniteSet, hasSymmetric, Mapping, type Value } from "../values/value.ts";
+import { Atom, FiniteSet, hasSymmetric, Mapping, type TlaValue } from "../values/value.ts";
 
 /** The capacity, in characters, of each generation (`#young` and `#old`) of the cache of decoded values. */
 const MEMOIZED_MAX = 2 ** 23;
 const ENTRY_SIZE = 32;
 
-export class Store {
+export class ValueStore {
   /** The id set of each symmetry set. */
   readonly sets: readonly IdSet[];
   readonly orbits: readonly (readonly Atom[])[];
-  readonly #names: Names;
-  readonly #ofObjects = new WeakMap<object, Value>();
+  readonly #names: AtomTable;
+  readonly #ofObjects = new WeakMap<object, TlaValue>();
   readonly #asObjects = new WeakMap<object, object>();
-  #young = new Map<string, Value>();
-  #old = new Map<string, Value>();
+  #young = new Map<string, TlaValue>();
+  #old = new Map<string, TlaValue>();
   #size = 0;
 
-  constructor(names: Names, orbits: readonly (readonly Atom[])[], sets: readonly IdSet[]) {
+  constructor(names: AtomTable, orbits: readonly (readonly Atom[])[], sets: readonly IdSet[]) {
     this.#names = names;
     this.sets = sets;
     this.orbits = orbits;
@@ -45,7 +45,7 @@ export class Store {
     return this.orbits[this.sets.findIndex(({ ordinal, name }) => ordinal === set || name === set)][index];
   }
 
-  encode(value: Value): unknown {
+  encode(value: TlaValue): unknown {
     if (typeof value !== "object") return value;
     if (value instanceof Atom) return value.orbit < 0 ? codeOf(value) : this.idOf(value);
     if (this.sets.length > 0 && hasSymmetric(value)) {
@@ -56,7 +56,7 @@ export class Store {
     return storedCodeOf(value);
   }
 
-  decode(stored: unknown): Value {
+  decode(stored: unknown): TlaValue {
     if (typeof stored === "string")
       return this.cached(stored, () => valueOfCode(stored, this.#names, this.#shared));
     if (typeof stored !== "object") return stored as number | boolean;
@@ -71,7 +71,7 @@ export class Store {
   }
 
   /** Equal members of different parts become one object, which is hashed once and compared by identity. */
-  readonly #shared = (code: string, value: Value): Value => this.cached(code, () => value);
+  readonly #shared = (code: string, value: TlaValue): TlaValue => this.cached(code, () => value);
 
   #structure(value: FiniteSet | Mapping): object {
     if (value instanceof FiniteSet) return ImmutableSet(value.members.map((member) => this.encode(member)));
@@ -95,11 +95,11 @@ export class Store {
     }
     // Use `every`, because the symmetry audit treats iteration as order-dependent. The items are sorted afterwards.
     if (isSet(stored)) {
-      const members: Value[] = [];
+      const members: TlaValue[] = [];
       stored.every((member) => members.push(this.decode(member)) > 0);
       return setOf(members);
     }
-    const entries: [Value, Value][] = [];
+    const entries: [TlaValue, TlaValue][] = [];
     (stored as ImmutableMap<unknown, unknown>).every(
       (item, key) => entries.push([this.decode(key), this.decode(item)]) > 0,
     );
@@ -107,7 +107,7 @@ export class Store {
   }
 
   /** Returns the cached value of a code or an encoding. The two never begin with the same character. */
-  cached(text: string, decode: () => Value): Value {
+  cached(text: string, decode: () => TlaValue): TlaValue {
     const known = this.#young.get(text);
     if (known !== undefined) return known;
     const value = this.#old.get(text) ?? decode();

@@ -5,44 +5,52 @@
 
 import { blanks } from "../values/blanks.ts";
 import { domain, entriesOf, fromEntries, lookUp, positionOf, put } from "../values/functions.ts";
-import { equals, type Filter, force, Lazy, LazyFunction, LazySet, type Result } from "../values/lazy.ts";
+import {
+  equals,
+  force,
+  Lazy,
+  LazyFunction,
+  LazySet,
+  type LazyValue,
+  type MemberFilter,
+} from "../values/lazy.ts";
 import { isTolerant, setOf } from "../values/order.ts";
 import { difference, isIn, members, union } from "../values/sets.ts";
-import { EMPTY_SET, FiniteSet, keysOf, Mapping, mappingOf, type Value } from "../values/value.ts";
-import type { Buckets } from "./buckets.ts";
-import { type Collection, hasKeysOf, isCount } from "./shape.ts";
+import { EMPTY_SET, FiniteSet, keysOf, Mapping, mappingOf, type TlaValue } from "../values/value.ts";
+import type { FieldBuckets } from "./buckets.ts";
+import { type CollectionKind, hasKeysOf, isCount } from "./shape.ts";
 
 /** A Shape whose parts have been declared and numbered. */
-export type Split = { readonly kind: "whole"; readonly part: number } | Keyed | Sorted;
+export type NumberedShape = { readonly kind: "whole"; readonly part: number } | Keyed | Sorted;
 
 interface Keyed {
   readonly kind: "keyed";
   readonly example: Mapping;
-  readonly children: readonly Split[];
+  readonly children: readonly NumberedShape[];
   readonly whole: Joined;
 }
 
 interface Sorted {
   readonly kind: "sorted";
-  readonly collection: Collection;
-  readonly buckets: Buckets;
+  readonly collection: CollectionKind;
+  readonly buckets: FieldBuckets;
   readonly parts: readonly number[];
   readonly whole: Joined;
   readonly members: Joined;
 }
 
-export interface Parts {
-  read(part: number): Value;
+export interface SplitPartReader {
+  read(part: number): TlaValue;
 }
 
-export type Write = readonly [part: number, value: Value];
+export type PartAssignment = readonly [part: number, value: TlaValue];
 
 const UNCHANGED: readonly never[] = [];
 
 /** The value that was last joined from a split variable's parts, and those parts. */
 interface Joined {
-  items: readonly Value[];
-  value: Value;
+  items: readonly TlaValue[];
+  value: TlaValue;
 }
 
 export const nothingJoined = (): Joined => ({ items: [], value: false });
@@ -51,7 +59,7 @@ export const nothingJoined = (): Joined => ({ items: [], value: false });
  * Returns the result of `join`, or the last result if `items` are the same objects. Several actions usually list the
  * same collection in a state, and sorting it again would cost more than the rest of the action.
  */
-function joinedOnce<T extends Value>(last: Joined, items: readonly Value[], join: () => T): T {
+function joinedOnce<T extends TlaValue>(last: Joined, items: readonly TlaValue[], join: () => T): T {
   // An evaluation must fail on incomparable members, so it cannot reuse a value that was joined for printing.
   if (isTolerant.value) return join();
   if (!areIdentical(items, last.items)) {
@@ -61,28 +69,28 @@ function joinedOnce<T extends Value>(last: Joined, items: readonly Value[], join
   return last.value as T;
 }
 
-function areIdentical(some: readonly Value[], others: readonly Value[]): boolean {
+function areIdentical(some: readonly TlaValue[], others: readonly TlaValue[]): boolean {
   if (some.length !== others.length) return false;
   for (let at = 0; at < some.length; at++) if (some[at] !== others[at]) return false;
   return true;
 }
 
-export function viewOf(split: Split, parts: Parts): Result {
+export function viewOf(split: NumberedShape, parts: SplitPartReader): LazyValue {
   if (split.kind === "whole") return parts.read(split.part);
   if (split.kind === "keyed") return new KeyedView(split, parts, UNCHANGED);
   return collectionOf(new Contents(split, parts, UNCHANGED));
 }
 
-function collectionOf(contents: Contents): Result {
+function collectionOf(contents: Contents): LazyValue {
   return contents.split.collection === "set" ? new MembersView(contents, null) : new EntriesView(contents);
 }
 
 /** Returns a variable's next value as changes to the current `parts`, or undefined if no part has changed. */
 export function changedView(
-  split: Split,
-  parts: Parts,
-  changed: (part: number) => Value | undefined,
-): Result | undefined {
+  split: NumberedShape,
+  parts: SplitPartReader,
+  changed: (part: number) => TlaValue | undefined,
+): LazyValue | undefined {
   if (split.kind === "whole") return changed(split.part);
   if (split.kind === "keyed") {
     const changes = split.children.map((child) => changedView(child, parts, changed));
@@ -95,7 +103,12 @@ export function changedView(
 }
 
 /** Appends the writes that store `value` in a variable's parts. Returns false if `value` does not fit `split`. */
-export function addWrites(split: Split, value: Result, parts: Parts | null, writes: Write[]): boolean {
+export function addWrites(
+  split: NumberedShape,
+  value: LazyValue,
+  parts: SplitPartReader | null,
+  writes: PartAssignment[],
+): boolean {
   if (split.kind === "whole") return writes.push([split.part, force(value)]) > 0;
   if (split.kind === "keyed") return addKeyedWrites(split, value, parts, writes);
   const contents =
@@ -114,8 +127,13 @@ export function addWrites(split: Split, value: Result, parts: Parts | null, writ
   return true;
 }
 
-function addKeyedWrites(split: Keyed, value: Result, parts: Parts | null, writes: Write[]): boolean {
-  let items: readonly (Result | undefined)[];
+function addKeyedWrites(
+  split: Keyed,
+  value: LazyValue,
+  parts: SplitPartReader | null,
+  writes: PartAssignment[],
+): boolean {
+  let items: readonly (LazyValue | undefined)[];
   if (value instanceof KeyedView && value.split === split && value.parts === parts) items = value.changes;
   else {
     const whole = force(value);
@@ -129,15 +147,15 @@ function addKeyedWrites(split: Keyed, value: Result, parts: Parts | null, writes
   return true;
 }
 
-function distributed({ collection, buckets, parts }: Sorted, value: Value): Value[] | null {
-  const keys = parts.map((): Value[] => []);
+function distributed({ collection, buckets, parts }: Sorted, value: TlaValue): TlaValue[] | null {
+  const keys = parts.map((): TlaValue[] => []);
   if (collection === "set") {
     if (!(value instanceof FiniteSet)) return null;
     for (const member of value.members) keys[buckets.of(member)].push(member);
     return keys.map((some) => new FiniteSet(some));
   }
   if (!(value instanceof Mapping) || (collection === "bag" && !value.values.every(isCount))) return null;
-  const values = parts.map((): Value[] => []);
+  const values = parts.map((): TlaValue[] => []);
   for (const [key, item] of entriesOf(value)) {
     const at = buckets.of(key);
     keys[at].push(key);
@@ -147,7 +165,7 @@ function distributed({ collection, buckets, parts }: Sorted, value: Value): Valu
 }
 
 /** Returns the members of `set` that are in the same bucket as `example`. */
-export function slice(set: Result, buckets: Buckets, example: Value): Result {
+export function slice(set: LazyValue, buckets: FieldBuckets, example: TlaValue): LazyValue {
   const bucket = buckets.of(example);
   if (set instanceof MembersView && set.contents.split.buckets === buckets && set.only === null)
     return new MembersView(set.contents, [bucket]);
@@ -166,10 +184,10 @@ function changedAt<T>(
 }
 
 interface ChangedSplit {
-  readonly split: Split;
-  readonly parts: Parts;
-  readonly changes: readonly (Result | undefined)[];
-  item(at: number): Result;
+  readonly split: NumberedShape;
+  readonly parts: SplitPartReader;
+  readonly changes: readonly (LazyValue | undefined)[];
+  item(at: number): LazyValue;
 }
 
 /** Whether two proxies are equal, comparing only their changes. Null unless both wrap the same stored value. */
@@ -188,13 +206,13 @@ abstract class FunctionView extends LazyFunction {
 
 class KeyedView extends FunctionView {
   declare readonly split: Keyed;
-  declare readonly parts: Parts;
+  declare readonly parts: SplitPartReader;
   /** The changed values, indexed by the position of their key. */
-  declare readonly changes: readonly (Result | undefined)[];
-  declare items: (Result | undefined)[] | null;
+  declare readonly changes: readonly (LazyValue | undefined)[];
+  declare items: (LazyValue | undefined)[] | null;
   declare written: Mapping | null;
 
-  constructor(split: Keyed, parts: Parts, changes: readonly (Result | undefined)[]) {
+  constructor(split: Keyed, parts: SplitPartReader, changes: readonly (LazyValue | undefined)[]) {
     super();
     this.split = split;
     this.parts = parts;
@@ -203,15 +221,15 @@ class KeyedView extends FunctionView {
     this.written = null;
   }
 
-  domain(): Result {
+  domain(): LazyValue {
     return domain(this.split.example);
   }
 
-  hasKey(key: Value): boolean {
+  hasKey(key: TlaValue): boolean {
     return positionOf(this.split.example, key) >= 0;
   }
 
-  at(key: Value): Result | undefined {
+  at(key: TlaValue): LazyValue | undefined {
     const at = positionOf(this.split.example, key);
     return at < 0 ? undefined : this.item(at);
   }
@@ -224,18 +242,18 @@ class KeyedView extends FunctionView {
     return this.parts === parts && this.changes === UNCHANGED ? this.split : null;
   }
 
-  override unread(): Result {
+  override unread(): LazyValue {
     return viewOf(this.split, this.parts);
   }
 
-  item(at: number): Result {
+  item(at: number): LazyValue {
     this.items ??=
-      this.changes === UNCHANGED ? blanks<Result>(this.split.children.length) : this.changes.slice();
+      this.changes === UNCHANGED ? blanks<LazyValue>(this.split.children.length) : this.changes.slice();
     this.items[at] ??= viewOf(this.split.children[at], this.parts);
     return this.items[at];
   }
 
-  with(key: Value, value: Result): Result {
+  with(key: TlaValue, value: LazyValue): LazyValue {
     const kept = value instanceof Lazy && value.isView ? value : force(value);
     return new KeyedView(
       this.split,
@@ -244,7 +262,7 @@ class KeyedView extends FunctionView {
     );
   }
 
-  override changed(key: Value, value: Value | undefined): Result | null {
+  override changed(key: TlaValue, value: TlaValue | undefined): LazyValue | null {
     return value !== undefined && this.hasKey(key) ? this.with(key, value) : null;
   }
 
@@ -260,16 +278,16 @@ class KeyedView extends FunctionView {
 /** The buckets of a collection, each a set or a function. */
 class Contents {
   declare readonly split: Sorted;
-  declare readonly parts: Parts;
-  declare readonly changes: readonly (Value | undefined)[];
+  declare readonly parts: SplitPartReader;
+  declare readonly changes: readonly (TlaValue | undefined)[];
 
-  constructor(split: Sorted, parts: Parts, changes: readonly (Value | undefined)[]) {
+  constructor(split: Sorted, parts: SplitPartReader, changes: readonly (TlaValue | undefined)[]) {
     this.split = split;
     this.parts = parts;
     this.changes = changes;
   }
 
-  item(bucket: number): Value {
+  item(bucket: number): TlaValue {
     return this.changes[bucket] ?? this.parts.read(this.split.parts[bucket]);
   }
 
@@ -278,7 +296,7 @@ class Contents {
   }
 
   /** Returns a copy in which `change` is applied to the bucket of `member`. */
-  changed(member: Value, change: (content: Value) => Result): Contents {
+  changed(member: TlaValue, change: (content: TlaValue) => LazyValue): Contents {
     const bucket = this.split.buckets.of(member);
     return new Contents(
       this.split,
@@ -311,7 +329,7 @@ class MembersView extends LazySet {
     return this.only === null && this.contents.split.collection === "set";
   }
 
-  has(member: Result): boolean {
+  has(member: LazyValue): boolean {
     const bucket = this.contents.split.buckets.of(force(member));
     return this.only?.includes(bucket) !== false && isIn(member, this.setAt(bucket));
   }
@@ -326,11 +344,11 @@ class MembersView extends LazySet {
     return this.isVariable ? this.contents.originIn(parts) : null;
   }
 
-  override unread(): Result {
+  override unread(): LazyValue {
     return collectionOf(this.contents);
   }
 
-  setAt(bucket: number): Result {
+  setAt(bucket: number): LazyValue {
     const content = this.contents.item(bucket);
     return content instanceof Mapping ? domain(content) : content;
   }
@@ -339,10 +357,10 @@ class MembersView extends LazySet {
     return this.sifted(null);
   }
 
-  override sifted(filter: Filter | null): FiniteSet {
+  override sifted(filter: MemberFilter | null): FiniteSet {
     const { contents } = this;
     const { labels, numbers } = contents.split.buckets;
-    const items: Value[] = [];
+    const items: TlaValue[] = [];
     for (const bucket of this.only ?? filter?.candidates(labels) ?? numbers) {
       if (bucket < labels.length && filter?.decide(labels[bucket]) === false) continue;
       const content = contents.item(bucket);
@@ -352,7 +370,7 @@ class MembersView extends LazySet {
     return joinedOnce(contents.split.members, items, () => setOf(membersInAll(items)));
   }
 
-  override selected(filter: Filter, test: (member: Value) => boolean): Result {
+  override selected(filter: MemberFilter, test: (member: TlaValue) => boolean): LazyValue {
     const { split, parts } = this.contents;
     const { labels } = split.buckets;
     const changes = this.contents.changes.slice();
@@ -364,7 +382,7 @@ class MembersView extends LazySet {
     return new MembersView(new Contents(split, parts, changes), only);
   }
 
-  override changed(some: FiniteSet, areAdded: boolean): Result | null {
+  override changed(some: FiniteSet, areAdded: boolean): LazyValue | null {
     if (!this.isVariable) return null;
     let { contents } = this;
     for (const member of some.members)
@@ -394,7 +412,7 @@ class EntriesView extends FunctionView {
     return this.contents.originIn(parts);
   }
 
-  override unread(): Result {
+  override unread(): LazyValue {
     return collectionOf(this.contents);
   }
 
@@ -402,23 +420,23 @@ class EntriesView extends FunctionView {
     return this.contents.split.collection === "bag";
   }
 
-  domain(): Result {
+  domain(): LazyValue {
     return new MembersView(this.contents, null);
   }
 
-  hasKey(key: Value): boolean {
+  hasKey(key: TlaValue): boolean {
     return this.at(key) !== undefined;
   }
 
-  at(key: Value): Result | undefined {
+  at(key: TlaValue): LazyValue | undefined {
     return lookUp(this.contents.item(this.contents.split.buckets.of(key)), key);
   }
 
-  with(key: Value, value: Result): Result {
+  with(key: TlaValue, value: LazyValue): LazyValue {
     return put(this, key, force(value));
   }
 
-  override changed(key: Value, value: Value | undefined): Result | null {
+  override changed(key: TlaValue, value: TlaValue | undefined): LazyValue | null {
     if (this.isBag && value !== undefined && !isCount(value)) return null;
     return new EntriesView(this.contents.changed(key, (old) => put(old, key, value)));
   }
@@ -433,19 +451,19 @@ class EntriesView extends FunctionView {
 }
 
 function joinedEntries(contents: readonly Mapping[]): Mapping {
-  const all: (readonly [Value, Value])[] = [];
+  const all: (readonly [TlaValue, TlaValue])[] = [];
   for (const content of contents)
     if (content.values.length > 0) for (const entry of entriesOf(content)) all.push(entry);
   return fromEntries(all);
 }
 
-function membersInAll(contents: readonly Value[]): Value[] {
-  const all: Value[] = [];
+function membersInAll(contents: readonly TlaValue[]): TlaValue[] {
+  const all: TlaValue[] = [];
   for (const content of contents) for (const member of membersIn(content)) all.push(member);
   return all;
 }
 
 /** Returns the members of a bucket that is a set, or the keys of a bucket that is a function. */
-function membersIn(content: Value): readonly Value[] {
+function membersIn(content: TlaValue): readonly TlaValue[] {
   return content instanceof Mapping ? keysOf(content) : members(content);
 }

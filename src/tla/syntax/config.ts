@@ -3,7 +3,7 @@
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { misconfigured, TlaError, unsupported } from "../errors.ts";
 import { quoted } from "../values/text.ts";
-import { Cursor } from "./cursor.ts";
+import { TokenCursor } from "./cursor.ts";
 import { isOperator } from "./expressions.ts";
 import { type SourceText, tokensOf } from "./lexer.ts";
 import { KEYWORDS as RESERVED } from "./symbols.ts";
@@ -41,7 +41,7 @@ const UNSUPPORTED = ["_RL_REWARD"];
 
 export type Section = (typeof SINGLE)[number] | (typeof SEVERAL)[number];
 
-export interface Config {
+export interface TlcConfig {
   readonly constants: readonly ConfigConstant[];
   readonly names: Readonly<Record<Section, readonly Name[]>>;
   readonly checksDeadlock: boolean;
@@ -55,8 +55,8 @@ export const KEYWORDS = [...SECTIONS.keys(), "CONSTANT", "CONSTANTS", "CHECK_DEA
 
 const INTEGER_MAX = 2 ** 31 - 1;
 
-export function parseConfig(source: SourceText): Config {
-  const cursor = new Cursor(tokensOf(source));
+export function parseConfig(source: SourceText): TlcConfig {
+  const cursor = new TokenCursor(tokensOf(source));
   const constants: ConfigConstant[] = [];
   const names = {} as Record<Section, Name[]>;
   for (const section of SECTIONS.values()) names[section] = [];
@@ -88,14 +88,14 @@ export function parseConfig(source: SourceText): Config {
 
 /** Parses a single value, in the syntax of the right side of `=`. */
 export function parseConfigValue(source: SourceText): ConfigValue {
-  const cursor = new Cursor(tokensOf(source));
+  const cursor = new TokenCursor(tokensOf(source));
   const read = value(cursor);
   if (cursor.peek().kind !== "end") throw cursor.unexpected("the end of the value");
   return read;
 }
 
 /** Reads `Name` or `M!Name`. Reserved words of TLA+ are accepted as names. */
-function path(cursor: Cursor): Name {
+function path(cursor: TokenCursor): Name {
   const symbol = cursor.symbol();
   const isName = isOperator(symbol) || (RESERVED.has(symbol) && !KEYWORDS.includes(symbol));
   let { name, place } = isName ? cursor.nextAsName() : cursor.name();
@@ -103,7 +103,7 @@ function path(cursor: Cursor): Name {
   return { name, place };
 }
 
-function constant(cursor: Cursor): ConfigConstant {
+function constant(cursor: TokenCursor): ConfigConstant {
   const name = path(cursor);
   const args = cursor.take("(") ? cursor.list(() => value(cursor)) : [];
   if (args.length > 0) cursor.expect(")");
@@ -113,7 +113,7 @@ function constant(cursor: Cursor): ConfigConstant {
   return { ...name, args, ...right };
 }
 
-function rightSide(cursor: Cursor, isReplaced: boolean): Omit<ConfigConstant, keyof Name | "args"> {
+function rightSide(cursor: TokenCursor, isReplaced: boolean): Omit<ConfigConstant, keyof Name | "args"> {
   const moduleName = (): Name =>
     cursor.symbol() === DEFINING_MODULE ? cursor.nextAsName() : cursor.name("the name of a module");
   const module = cursor.take("[") ? moduleName() : null;
@@ -127,7 +127,7 @@ function rightSide(cursor: Cursor, isReplaced: boolean): Omit<ConfigConstant, ke
 }
 
 /** Reads an item. On a syntax error in or right after it, adds the hint that a .cfg cannot contain expressions. */
-function withoutExpression<T>(cursor: Cursor, remedy: string, item: () => T): T {
+function withoutExpression<T>(cursor: TokenCursor, remedy: string, item: () => T): T {
   try {
     const read = item();
     const { kind, text } = cursor.peek();
@@ -145,7 +145,7 @@ function withoutExpression<T>(cursor: Cursor, remedy: string, item: () => T): T 
   }
 }
 
-function value(cursor: Cursor): ConfigValue {
+function value(cursor: TokenCursor): ConfigValue {
   const opening = cursor.peek();
   if (cursor.take("{")) {
     const members = cursor.symbol() === "}" ? [] : cursor.list(() => value(cursor));

@@ -3,7 +3,7 @@ import { TlaError } from "../errors.ts";
 import type { Token } from "./lexer.ts";
 import type { Name } from "./tree.ts";
 
-export class Cursor {
+export class TokenCursor {
   readonly #tokens: readonly Token[];
   #at = 0;
 

@@ -1,5 +1,7 @@
 /** Explains a stack overflow during loading. A long chain `a + b + ...` parses in a loop, but later stages recurse. */
-import { type Place, type TlaError, unsupported } from "../errors.ts";
+
+import type { SourceLocation } from "../../spec/call-site.ts";
+import { type TlaError, unsupported } from "../errors.ts";
 import type { SourceText } from "./lexer.ts";
 import { parseModule } from "./parser.ts";
 
@@ -11,9 +13,13 @@ export function tooDeep(modules: readonly SourceText[]): TlaError {
   const parsed = modules.map((source) => parseModule(source).module);
   let place = parsed[0].place;
   let deepest = HARMLESS_MAX;
-  const left = parsed.map((module): [node: object, depth: number, place: Place] => [module, 0, module.place]);
+  const left = parsed.map((module): [node: object, depth: number, place: SourceLocation] => [
+    module,
+    0,
+    module.place,
+  ]);
   for (const [node, depth, around] of left) {
-    const at = "place" in node ? (node.place as Place) : around;
+    const at = "place" in node ? (node.place as SourceLocation) : around;
     if (depth > deepest) [deepest, place] = [depth, at];
     for (const child of Object.values(node))
       if (typeof child === "object" && child !== null) left.push([child, depth + 1, at]);

@@ -2,12 +2,14 @@
  * Parses expressions by operator precedence. In a bulleted `/\` or `\/` list, an item continues as long as its tokens
  * stand to the right of its bullet.
  */
-import { type Place, TlaError } from "../errors.ts";
-import type { Binder, Operator } from "../terms/term.ts";
-import type { Cursor } from "./cursor.ts";
+
+import type { SourceLocation } from "../../spec/call-site.ts";
+import { TlaError } from "../errors.ts";
+import type { Binder, BuiltInOperator } from "../terms/term.ts";
+import type { TokenCursor } from "./cursor.ts";
 import type { Token } from "./lexer.ts";
 import { INFIX, POSTFIX, PREFIX, type Precedence } from "./symbols.ts";
-import type { Applied, BoundSyntax, Expression, Name, Unit } from "./tree.ts";
+import type { Applied, BoundSyntax, Expression, Name, UnitSyntax } from "./tree.ts";
 
 /** The operator whose operand is being read. */
 type Waiting = Precedence & { readonly symbol: string };
@@ -15,7 +17,7 @@ type Waiting = Precedence & { readonly symbol: string };
 /** Limits the nesting of expressions, because all later stages traverse them recursively. */
 const NESTING_MAX = 400;
 
-const CHAINS = new Map<string, Operator>(
+const CHAINS = new Map<string, BuiltInOperator>(
   Object.entries({ "/\\": "and", "\\/": "or", "\\X": "product" } as const),
 );
 
@@ -23,9 +25,9 @@ const CHAINS = new Map<string, Operator>(
 type RestReader = (this: ExpressionReader, opening: Token) => Expression;
 
 export class ExpressionReader {
-  readonly #cursor: Cursor;
+  readonly #cursor: TokenCursor;
   /** Reads one definition of a LET. */
-  readonly #letUnit: () => Unit;
+  readonly #letUnit: () => UnitSyntax;
   /** The column of the innermost bullet. */
   #margin = -1;
   #nesting = 0;
@@ -45,7 +47,7 @@ export class ExpressionReader {
     ...["\\A", "\\E", "\\AA", "\\EE", "CHOOSE"].map((symbol) => [symbol, this.#quantifier] as const),
   ]);
 
-  constructor(cursor: Cursor, letUnit: () => Unit) {
+  constructor(cursor: TokenCursor, letUnit: () => UnitSyntax) {
     this.#cursor = cursor;
     this.#letUnit = letUnit;
   }
@@ -239,7 +241,7 @@ export class ExpressionReader {
     return made;
   }
 
-  #change(base: Expression, place: Place): Expression {
+  #change(base: Expression, place: SourceLocation): Expression {
     this.#cursor.expect("!");
     const path = [this.#key()];
     while ([".", "["].includes(this.#cursor.symbol())) path.push(this.#key());
@@ -286,7 +288,7 @@ export class ExpressionReader {
   }
 
   #letIn(opening: Token): Expression {
-    const units: Unit[] = [];
+    const units: UnitSyntax[] = [];
     do units.push(this.#letUnit());
     while (this.#cursor.peek().kind === "name" || ["RECURSIVE", "-."].includes(this.#cursor.symbol()));
     return { kind: "let", units, body: this.#after("IN", opening), place: opening.place };
@@ -313,7 +315,7 @@ export class ExpressionReader {
 }
 
 /** Whether the brackets that were just opened contain `|->` at their top level. */
-function isFunctionAhead(cursor: Cursor): boolean {
+function isFunctionAhead(cursor: TokenCursor): boolean {
   for (let ahead = 0, depth = 0; depth >= 0 && cursor.peek(ahead).kind !== "end"; ahead++) {
     const symbol = cursor.symbol(ahead);
     if (depth === 0 && (symbol === "|->" || symbol === "EXCEPT")) return symbol === "|->";
@@ -323,7 +325,7 @@ function isFunctionAhead(cursor: Cursor): boolean {
   return false;
 }
 
-function hasOwnArguments(cursor: Cursor): boolean {
+function hasOwnArguments(cursor: TokenCursor): boolean {
   if (cursor.symbol(1) !== "(") return false;
   let ahead = 2;
   for (let depth = 1; depth > 0 && cursor.peek(ahead).kind !== "end"; ahead++)
@@ -335,7 +337,7 @@ export function isOperator(symbol: string): boolean {
   return INFIX.has(symbol) || PREFIX.has(symbol) || POSTFIX.has(symbol);
 }
 
-function form(operator: Operator, args: readonly Expression[], place: Place): Expression {
+function form(operator: BuiltInOperator, args: readonly Expression[], place: SourceLocation): Expression {
   return { kind: "form", operator, args, place };
 }
 

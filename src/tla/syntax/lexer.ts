@@ -1,5 +1,7 @@
 /** Turns the text of a module or a configuration into tokens. Drops comments, including any PlusCal code in them. */
-import { type Place, TlaError } from "../errors.ts";
+
+import type { SourceLocation } from "../../spec/call-site.ts";
+import { TlaError } from "../errors.ts";
 import { KEYWORDS, SPELLINGS } from "./symbols.ts";
 
 export interface SourceText {
@@ -15,7 +17,7 @@ export interface Token {
   /** The canonical spelling of a symbol, the content of a string, or the decimal digits of a number. */
   readonly text: string;
   readonly written: string;
-  readonly place: Place;
+  readonly place: SourceLocation;
   /** The token's column for aligning bulleted `/\` and `\/` lists. A tab advances to the next multiple of eight. */
   readonly indent: number;
   /** Whether the token may begin an item of a bulleted list. `\land` and `\lor` may not. */
@@ -159,7 +161,7 @@ function lexerOf({ file, text: raw, lines }: SourceText) {
         here.indent += passed[at] === "\t" ? TAB_WIDTH - (here.indent % TAB_WIDTH) : 1;
   }
 
-  function placeHere(): Place {
+  function placeHere(): SourceLocation {
     return { file, line: lines?.[here.line - 1] ?? here.line, column: here.column };
   }
 }

@@ -1,11 +1,11 @@
 /** Parses the declarations and definitions of a module. Skips proofs. */
 import { cached } from "../../base/maps.ts";
-import { Cursor } from "./cursor.ts";
+import { TokenCursor } from "./cursor.ts";
 import { ExpressionReader, isOperator } from "./expressions.ts";
 import { type SourceText, type Token, tokensOf, tokensOfModule } from "./lexer.ts";
 import { claim, skipFacts, skipProof } from "./proofs.ts";
 import { INFIX, POSTFIX } from "./symbols.ts";
-import type { Declared, Expression, InstanceSyntax, ModuleSyntax, Name, Unit } from "./tree.ts";
+import type { Expression, InstanceSyntax, ModuleSyntax, Name, NameWithArity, UnitSyntax } from "./tree.ts";
 
 export interface ParsedFile {
   readonly module: ModuleSyntax;
@@ -36,11 +36,11 @@ class Parser {
   readonly imports: Name[] = [];
   /** The names of the submodules. */
   readonly inner = new Set<string>();
-  readonly #cursor: Cursor;
+  readonly #cursor: TokenCursor;
   readonly #read: ExpressionReader;
 
   constructor(tokens: readonly Token[]) {
-    this.#cursor = new Cursor(tokens);
+    this.#cursor = new TokenCursor(tokens);
     this.#read = new ExpressionReader(this.#cursor, () => this.#recursive() ?? this.#definition(false));
   }
 
@@ -57,7 +57,7 @@ class Parser {
     const name = this.#cursor.name("the name of the module");
     this.#cursor.expect("----");
     const extended = this.#cursor.take("EXTENDS") ? this.#cursor.list(() => this.#imported()) : [];
-    const units: Unit[] = [];
+    const units: UnitSyntax[] = [];
     while (!this.#cursor.take("====")) {
       if (this.#cursor.peek().kind === "end")
         throw this.#cursor.unexpected(`==== to end the module ${name.name}`);
@@ -73,7 +73,7 @@ class Parser {
     return this.imports.at(-1)!;
   }
 
-  #nextUnit(): Unit | null {
+  #nextUnit(): UnitSyntax | null {
     const { place } = this.#cursor.peek();
     if (this.#cursor.symbol() === "----" && this.#cursor.symbol(1) === "MODULE") return this.wholeModule();
     if (this.#cursor.take("----")) return null;
@@ -84,7 +84,7 @@ class Parser {
     if (this.#cursor.take("ASSUME", "ASSUMPTION"))
       return { kind: "assumption", name: this.#title(), body: this.#read.expression(), place };
     if (this.#cursor.take("THEOREM", "LEMMA", "PROPOSITION", "COROLLARY", "AXIOM")) {
-      const theorem: Unit = {
+      const theorem: UnitSyntax = {
         kind: "theorem",
         name: this.#title(),
         body: claim(this.#cursor, this.#read),
@@ -102,12 +102,12 @@ class Parser {
     return this.#recursive() ?? this.#definition(isLocal);
   }
 
-  #recursive(): Unit | null {
+  #recursive(): UnitSyntax | null {
     if (!this.#cursor.take("RECURSIVE")) return null;
     return { kind: "recursive", names: this.#cursor.list(() => this.#declared()) };
   }
 
-  #declared(): Declared {
+  #declared(): NameWithArity {
     const hasLeft = this.#cursor.take("_");
     if (isOperator(this.#cursor.symbol())) {
       const name = this.#cursor.nextAsName();
@@ -127,7 +127,7 @@ class Parser {
     return items;
   }
 
-  #definition(isLocal: boolean): Unit {
+  #definition(isLocal: boolean): UnitSyntax {
     const [name, parameters] = this.#head();
     const opening = this.#cursor.peek();
     const bounds = parameters.length === 0 && this.#cursor.take("[") ? this.#read.bounds() : null;
@@ -140,8 +140,8 @@ class Parser {
   }
 
   /** Reads the left side of a definition: `Op(a, b)`, `a + b`, `-. a` or `a ^+`. */
-  #head(): [Name, Declared[]] {
-    const parameter = (): Declared => ({ ...this.#cursor.name(), arity: 0 });
+  #head(): [Name, NameWithArity[]] {
+    const parameter = (): NameWithArity => ({ ...this.#cursor.name(), arity: 0 });
     if (this.#cursor.symbol() === "-.") return [this.#cursor.nextAsName(), [parameter()]];
     const first = { ...this.#cursor.name("a definition, a declaration or an operator"), arity: 0 };
     if (POSTFIX.has(this.#cursor.symbol()) && this.#cursor.symbol(1) === "==")
@@ -151,7 +151,7 @@ class Parser {
     return [first, this.#inParentheses(() => this.#declared())];
   }
 
-  #instance(isLocal: boolean, name: Name | null, parameters: readonly Declared[]): InstanceSyntax {
+  #instance(isLocal: boolean, name: Name | null, parameters: readonly NameWithArity[]): InstanceSyntax {
     const module = this.#imported();
     const substitution = (): InstanceSyntax["substitutions"][number] => {
       const replaced = isOperator(this.#cursor.symbol()) ? this.#cursor.nextAsName() : this.#cursor.name();

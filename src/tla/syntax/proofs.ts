@@ -1,9 +1,9 @@
 /** Reads the claim of a theorem, and skips its proof. */
-import type { Cursor } from "./cursor.ts";
+import type { TokenCursor } from "./cursor.ts";
 import { type ExpressionReader, isOperator } from "./expressions.ts";
 import type { Expression } from "./tree.ts";
 
-export function claim(cursor: Cursor, read: ExpressionReader): Expression {
+export function claim(cursor: TokenCursor, read: ExpressionReader): Expression {
   const opening = cursor.peek();
   if (!cursor.take("ASSUME")) return read.expression();
   for (let depth = 1; depth > 0;) depth += skipTo(cursor, "PROVE", "ASSUME") === "ASSUME" ? 1 : -1;
@@ -13,7 +13,7 @@ export function claim(cursor: Cursor, read: ExpressionReader): Expression {
 }
 
 /** Skips a proof. A list of steps always ends with QED, so skip to each QED until no further step follows. */
-export function skipProof(cursor: Cursor, read: ExpressionReader): void {
+export function skipProof(cursor: TokenCursor, read: ExpressionReader): void {
   for (;;) {
     if (cursor.peek().kind === "step") skipTo(cursor, "QED");
     else if (cursor.take("BY")) skipFacts(cursor, read);
@@ -21,14 +21,14 @@ export function skipProof(cursor: Cursor, read: ExpressionReader): void {
   }
 }
 
-export function skipFacts(cursor: Cursor, read: ExpressionReader): void {
+export function skipFacts(cursor: TokenCursor, read: ExpressionReader): void {
   const fact = (): unknown => (cursor.take("MODULE") ? cursor.name() : read.argument());
   cursor.take("ONLY");
   if (!["DEF", "DEFS"].includes(cursor.symbol())) cursor.list(fact);
   if (cursor.take("DEF", "DEFS")) cursor.list(() => (isOperator(cursor.symbol()) ? cursor.next() : fact()));
 }
 
-function skipTo(cursor: Cursor, ...symbols: readonly string[]): string {
+function skipTo(cursor: TokenCursor, ...symbols: readonly string[]): string {
   while (!symbols.includes(cursor.symbol())) {
     if (cursor.peek().kind === "end") throw cursor.unexpected(symbols[0]);
     cursor.next();

@@ -1,14 +1,15 @@
 /** The syntax tree of a module, without proofs. Names are plain strings here; terms/resolve.ts resolves them. */
-import type { Place } from "../errors.ts";
-import type { Binder, Operator } from "../terms/term.ts";
+
+import type { SourceLocation } from "../../spec/call-site.ts";
+import type { Binder, BuiltInOperator } from "../terms/term.ts";
 
 export interface Name {
   readonly name: string;
-  readonly place: Place;
+  readonly place: SourceLocation;
 }
 
 /** A declared name with its arity: `x`, `Op(_, _)` or `_ + _`. */
-export interface Declared extends Name {
+export interface NameWithArity extends Name {
   readonly arity: number;
 }
 
@@ -25,20 +26,20 @@ export interface BoundSyntax {
   readonly set: Expression | null;
 }
 
-export type Expression = { readonly place: Place } & (
+export type Expression = { readonly place: SourceLocation } & (
   | { readonly kind: "number"; readonly value: number; readonly written: string }
   | { readonly kind: "string"; readonly text: string }
   /** A name or an operator symbol with its arguments. */
   | { readonly kind: "name"; readonly parts: readonly Applied[] }
   /** An operator with special syntax, such as IF or a tuple. */
-  | { readonly kind: "form"; readonly operator: Operator; readonly args: readonly Expression[] }
+  | { readonly kind: "form"; readonly operator: BuiltInOperator; readonly args: readonly Expression[] }
   | {
       readonly kind: "binder";
       readonly binder: Binder;
       readonly bounds: readonly BoundSyntax[];
       readonly body: Expression;
     }
-  | { readonly kind: "let"; readonly units: readonly Unit[]; readonly body: Expression }
+  | { readonly kind: "let"; readonly units: readonly UnitSyntax[]; readonly body: Expression }
   | { readonly kind: "lambda"; readonly parameters: readonly Name[]; readonly body: Expression }
   | {
       readonly kind: "except";
@@ -56,7 +57,7 @@ export type ExpressionOf<Kind extends Expression["kind"]> = Extract<Expression, 
 export interface DefinitionSyntax extends Name {
   readonly kind: "definition";
   readonly isLocal: boolean;
-  readonly parameters: readonly Declared[];
+  readonly parameters: readonly NameWithArity[];
   /** True for `f[x \in S] == e`. The body is then the function, which may be recursive. */
   readonly isFunction: boolean;
   readonly body: Expression;
@@ -66,7 +67,7 @@ export interface InstanceSyntax {
   readonly kind: "instance";
   readonly isLocal: boolean;
   readonly name: Name | null;
-  readonly parameters: readonly Declared[];
+  readonly parameters: readonly NameWithArity[];
   readonly module: Name;
   readonly substitutions: readonly (Name & { readonly by: Expression })[];
 }
@@ -74,19 +75,19 @@ export interface InstanceSyntax {
 export interface ModuleSyntax extends Name {
   readonly kind: "module";
   readonly extended: readonly Name[];
-  readonly units: readonly Unit[];
+  readonly units: readonly UnitSyntax[];
 }
 
 export interface StatementSyntax {
   readonly kind: "assumption" | "theorem";
   readonly name: Name | null;
   readonly body: Expression;
-  readonly place: Place;
+  readonly place: SourceLocation;
 }
 
-export type Unit =
+export type UnitSyntax =
   | DefinitionSyntax
   | InstanceSyntax
   | ModuleSyntax
   | StatementSyntax
-  | { readonly kind: "constants" | "variables" | "recursive"; readonly names: readonly Declared[] };
+  | { readonly kind: "constants" | "variables" | "recursive"; readonly names: readonly NameWithArity[] };

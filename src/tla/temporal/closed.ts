@@ -6,18 +6,18 @@ import { LEVEL, levelOf } from "../terms/level.ts";
 import { flattened, substitute } from "../terms/substitute.ts";
 import { type Local, literal, type Term, type TermOf, type Variable } from "../terms/term.ts";
 import { textOf } from "../values/text.ts";
-import { FiniteSet, Mapping, type Value } from "../values/value.ts";
+import { FiniteSet, Mapping, type TlaValue } from "../values/value.ts";
 
 /** The body of a quantifier with values substituted for its bound names. */
-export interface Case {
+export interface InstantiatedBody {
   readonly term: Term;
   /** The text of each binding, such as `i = n1`. */
   readonly given: readonly string[];
 }
 
 /** Expands a \A or \E into one case for each combination of values. Returns null unless its sets are constant. */
-export function casesOf({ bounds, body }: TermOf<"binder">, program: Program): Case[] | null {
-  let rows: (readonly [Local, Value])[][] = [[]];
+export function casesOf({ bounds, body }: TermOf<"binder">, program: Program): InstantiatedBody[] | null {
+  let rows: (readonly [Local, TlaValue])[][] = [[]];
   for (const { locals, isTuple, set } of bounds) {
     if (set === null || levelOf(set) !== LEVEL.constant) return null;
     rows = rows.flatMap((row) => {
@@ -38,7 +38,7 @@ export function casesOf({ bounds, body }: TermOf<"binder">, program: Program): C
   }));
 }
 
-export function withValues(term: Term, values: readonly (readonly [Local, Value])[]): Term {
+export function withValues(term: Term, values: readonly (readonly [Local, TlaValue])[]): Term {
   return substitute(term, new Map(values.map(([local, value]) => [local, literal(value, term.place)])));
 }
 

@@ -3,28 +3,36 @@
  * returned, by evaluating the formulas directly and without memoized results.
  */
 
+import type { SourceLocation } from "../../spec/call-site.ts";
 import { UnsupportedError } from "../../spec/errors.ts";
 import type { Decide, GraphLasso, StateGraph } from "../../spec/model/formulas.ts";
-import type { Place } from "../errors.ts";
 import { type Lasso, runSatisfying } from "./fair-cycle.ts";
-import { type Atom, and, type Fairness, type Formula, fair, not, truthAlong } from "./formula.ts";
+import {
+  type AtomicProposition,
+  and,
+  type Fairness,
+  fair,
+  type LtlFormula,
+  not,
+  truthAlong,
+} from "./formula.ts";
 import { type Labelling, labellingOf } from "./labelling.ts";
 import { TooLarge } from "./tableau.ts";
 
 /** The conjuncts of a specification besides Init and [][Next]_v. */
-export interface Assumed {
+export interface TemporalAssumptions {
   readonly fairness: readonly Fairness[];
-  readonly others: readonly Formula[];
+  readonly others: readonly LtlFormula[];
 }
 
-export interface Claim {
-  readonly formula: Formula;
-  readonly place: Place;
+export interface TemporalClaim {
+  readonly formula: LtlFormula;
+  readonly place: SourceLocation;
   /** A sentence that names this conjunct of the property. Empty if the property has only one conjunct. */
   readonly message: string;
 }
 
-export function decider({ fairness, others }: Assumed, claims: readonly Claim[]): Decide {
+export function decider({ fairness, others }: TemporalAssumptions, claims: readonly TemporalClaim[]): Decide {
   const assumed = and([...fairness.map(fair), ...others]);
   return (graph) => {
     const labelling = labellingOf(graph);
@@ -34,7 +42,7 @@ export function decider({ fairness, others }: Assumed, claims: readonly Claim[])
       if (lasso === null || (best !== null && best.loopTo <= lasso.loopTo)) continue;
       const steps = stepsOf(graph, lasso);
       const isTrue: IsTrue = ({ test }, at) => graph.ask(test, ...steps[at]);
-      const satisfies = (one: Formula): boolean => truthAlong(one, steps.length, lasso.loopTo, isTrue)(0);
+      const satisfies = (one: LtlFormula): boolean => truthAlong(one, steps.length, lasso.loopTo, isTrue)(0);
       if (!satisfies(assumed) || satisfies(formula))
         throw new Error("bug in dscheck: a counterexample is unfair or does not violate the property");
       best = { ...lasso, message, fair: whyFair(fairness, lasso, isTrue) };
@@ -50,7 +58,12 @@ export function decider({ fairness, others }: Assumed, claims: readonly Claim[])
   };
 }
 
-function search(formula: Formula, graph: StateGraph, labelling: Labelling, place: Place): Lasso | null {
+function search(
+  formula: LtlFormula,
+  graph: StateGraph,
+  labelling: Labelling,
+  place: SourceLocation,
+): Lasso | null {
   try {
     return runSatisfying(formula, graph, labelling);
   } catch (error) {
@@ -75,7 +88,7 @@ function stepsOf(graph: StateGraph, { start, steps, loopTo }: Lasso): [number, n
   return pairs;
 }
 
-type IsTrue = (atom: Atom, at: number) => boolean;
+type IsTrue = (atom: AtomicProposition, at: number) => boolean;
 
 function whyFair(
   fairness: readonly Fairness[],

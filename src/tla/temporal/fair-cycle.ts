@@ -10,7 +10,7 @@
 import { componentFinder, type EdgeTest } from "../../base/components.ts";
 import { IntList } from "../../spec/int-list.ts";
 import type { GraphLasso, StateGraph } from "../../spec/model/formulas.ts";
-import { and, coreOf, type Formula, isLimit } from "./formula.ts";
+import { and, coreOf, isLimit, type LtlFormula } from "./formula.ts";
 import type { Labelling } from "./labelling.ts";
 import { productOf } from "./product.ts";
 import { isObligation, Tableau } from "./tableau.ts";
@@ -33,15 +33,15 @@ type Accepting = Region & { readonly goals: readonly EdgeTest[] };
  * - `choice`: the <>[]p to try next, by removing the edges where p is false. Null if no edge needs to be removed.
  */
 type Need = {
-  readonly visits: readonly Formula[];
-  readonly forced: readonly Formula[];
-  readonly choice: Formula | null;
+  readonly visits: readonly LtlFormula[];
+  readonly forced: readonly LtlFormula[];
+  readonly choice: LtlFormula | null;
 } | null;
 
 const MET = { visits: [], forced: [], choice: null } as const;
 
 /** Returns a lasso that satisfies the formula, with a shortest prefix and no stuttering steps, or null. */
-export function runSatisfying(formula: Formula, graph: StateGraph, labelling: Labelling): Lasso | null {
+export function runSatisfying(formula: LtlFormula, graph: StateGraph, labelling: Labelling): Lasso | null {
   const tableau = new Tableau(formula);
   const product = productOf(graph, tableau, labelling);
   const { state, parent, reachedBy, first, to, step, move } = product;
@@ -84,11 +84,11 @@ export function runSatisfying(formula: Formula, graph: StateGraph, labelling: La
   }
 
   /** Checks each component of a region. `givenUp` lists the formulas <>[]p that were already tried there. */
-  function split({ nodes, passes }: Region, givenUp: readonly Formula[]): void {
+  function split({ nodes, passes }: Region, givenUp: readonly LtlFormula[]): void {
     for (const component of componentsOf(nodes, passes)) judge({ nodes: component, passes }, givenUp);
   }
 
-  function judge(region: Region, givenUp: readonly Formula[]): void {
+  function judge(region: Region, givenUp: readonly LtlFormula[]): void {
     const { nodes, passes } = region;
     if (best !== null && best.nodes[0] <= nodes[0]) return;
     graph.heed();
@@ -110,7 +110,7 @@ export function runSatisfying(formula: Formula, graph: StateGraph, labelling: La
     if (forced.length === 0) judge(region, [...givenUp, choice]);
   }
 
-  function needOf(condition: Formula, region: Region, givenUp: readonly Formula[]): Need {
+  function needOf(condition: LtlFormula, region: Region, givenUp: readonly LtlFormula[]): Need {
     if (!("of" in condition)) {
       const test = testOf(condition);
       if (givenUp.includes(condition) || !has(region, test)) return null;
@@ -133,7 +133,7 @@ export function runSatisfying(formula: Formula, graph: StateGraph, labelling: La
   }
 
   /** Returns an edge test for the p of []<>p or <>[]p. */
-  function testOf(limit: Formula): EdgeTest {
+  function testOf(limit: LtlFormula): EdgeTest {
     const truth = labelling(coreOf(limit));
     return (node, edge) => truth(state[node], step[edge]);
   }

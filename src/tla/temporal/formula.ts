@@ -4,7 +4,7 @@
  */
 import type { StateGraph, StepTest } from "../../spec/model/formulas.ts";
 
-export interface Atom {
+export interface AtomicProposition {
   readonly isStep: boolean;
   readonly test: StepTest;
   /** Set for <<A>>_v and ENABLED <<A>>_v if A is a disjunction of Next's actions. Graph edges then decide the atom. */
@@ -14,51 +14,51 @@ export interface Atom {
 export interface Shortcut {
   readonly isOfAction: (instance: StateGraph["instances"][number]) => boolean;
   /** How to detect a change of the subscript v: its slots if v is a tuple of variables, else an atom for v' # v. */
-  readonly changes: readonly number[] | Atom;
+  readonly changes: readonly number[] | AtomicProposition;
 }
 
-export type Formula =
-  | { readonly op: "atom"; readonly atom: Atom; readonly is: boolean }
-  | { readonly op: "and"; readonly of: readonly Formula[] }
-  | { readonly op: "or"; readonly of: readonly Formula[] }
-  | { readonly op: "always"; readonly body: Formula }
-  | { readonly op: "eventually"; readonly body: Formula };
+export type LtlFormula =
+  | { readonly op: "atom"; readonly atom: AtomicProposition; readonly is: boolean }
+  | { readonly op: "and"; readonly of: readonly LtlFormula[] }
+  | { readonly op: "or"; readonly of: readonly LtlFormula[] }
+  | { readonly op: "always"; readonly body: LtlFormula }
+  | { readonly op: "eventually"; readonly body: LtlFormula };
 
 export interface Fairness {
   readonly name: string;
   readonly strength: "weak" | "strong";
-  readonly enabled: Atom;
-  readonly taken: Atom;
+  readonly enabled: AtomicProposition;
+  readonly taken: AtomicProposition;
 }
 
-export function holds(atom: Atom): Formula {
+export function holds(atom: AtomicProposition): LtlFormula {
   return { op: "atom", atom, is: true };
 }
 
-export function and(all: readonly Formula[]): Formula {
+export function and(all: readonly LtlFormula[]): LtlFormula {
   return junction("and", all);
 }
 
-export function or(all: readonly Formula[]): Formula {
+export function or(all: readonly LtlFormula[]): LtlFormula {
   return junction("or", all);
 }
 
-function junction(op: "and" | "or", all: readonly Formula[]): Formula {
+function junction(op: "and" | "or", all: readonly LtlFormula[]): LtlFormula {
   const of = all.flatMap((one) => (one.op === op ? one.of : [one]));
   return of.length === 1 ? of[0] : { op, of };
 }
 
-export function always(body: Formula): Formula {
+export function always(body: LtlFormula): LtlFormula {
   if (body.op === "always" || isLimit(body)) return body;
   return body.op === "and" && !isNow(body) ? and(body.of.map(always)) : { op: "always", body };
 }
 
-export function eventually(body: Formula): Formula {
+export function eventually(body: LtlFormula): LtlFormula {
   if (body.op === "eventually" || isLimit(body)) return body;
   return body.op === "or" && !isNow(body) ? or(body.of.map(eventually)) : { op: "eventually", body };
 }
 
-export function not(formula: Formula): Formula {
+export function not(formula: LtlFormula): LtlFormula {
   switch (formula.op) {
     case "atom":
       return { ...formula, is: !formula.is };
@@ -73,7 +73,7 @@ export function not(formula: Formula): Formula {
   }
 }
 
-export function fair({ strength, enabled, taken }: Fairness): Formula {
+export function fair({ strength, enabled, taken }: Fairness): LtlFormula {
   const disabled = not(holds(enabled));
   return strength === "weak"
     ? always(eventually(or([disabled, holds(taken)])))
@@ -81,28 +81,28 @@ export function fair({ strength, enabled, taken }: Fairness): Formula {
 }
 
 /** Whether a formula has no temporal operators, so that the first step decides it. */
-export function isNow(formula: Formula): boolean {
+export function isNow(formula: LtlFormula): boolean {
   return "of" in formula ? formula.of.every(isNow) : formula.op === "atom";
 }
 
 /** Whether a formula is built from []<>p and <>[]p, so that only the steps that occur infinitely often matter. */
-export function isLimit(formula: Formula): boolean {
+export function isLimit(formula: LtlFormula): boolean {
   if ("of" in formula) return formula.of.every(isLimit);
   return (
     "body" in formula && "body" in formula.body && formula.op !== formula.body.op && isNow(formula.body.body)
   );
 }
 
-export function coreOf(formula: Formula): Formula {
+export function coreOf(formula: LtlFormula): LtlFormula {
   return "body" in formula ? coreOf(formula.body) : formula;
 }
 
 /** Returns the truth of a formula at each position of a lasso, whose last position is followed by `loopTo`. */
 export function truthAlong(
-  formula: Formula,
+  formula: LtlFormula,
   length: number,
   loopTo: number,
-  isTrue: (atom: Atom, at: number) => boolean,
+  isTrue: (atom: AtomicProposition, at: number) => boolean,
 ): (at: number) => boolean {
   if (formula.op === "atom") return (at) => isTrue(formula.atom, at) === formula.is;
   if ("of" in formula) {

@@ -5,7 +5,7 @@
 
 import { cached } from "../../base/maps.ts";
 import type { StateGraph } from "../../spec/model/formulas.ts";
-import type { Atom, Formula, Shortcut } from "./formula.ts";
+import type { AtomicProposition, LtlFormula, Shortcut } from "./formula.ts";
 
 /** A predicate on a step and the state in which the step begins. */
 export type Truth = (state: number, step: number) => boolean;
@@ -20,18 +20,18 @@ const NODES_MAX = 400_000;
 const COMPARED = 4;
 
 /** Returns the predicate for an atom, or for a formula without temporal operators. */
-export type Labelling = (asked: Formula | Atom) => Truth;
+export type Labelling = (asked: LtlFormula | AtomicProposition) => Truth;
 
 export function labellingOf({ first, made, by, standsFor, instances, partAt, ask }: StateGraph): Labelling {
-  const truths = new Map<Formula | Atom, Truth>();
+  const truths = new Map<LtlFormula | AtomicProposition, Truth>();
   let nodeCount = 0;
   return truthOf;
 
-  function truthOf(asked: Formula | Atom): Truth {
+  function truthOf(asked: LtlFormula | AtomicProposition): Truth {
     return cached(truths, asked, () => ("op" in asked ? ofFormula(asked) : ofAtom(asked)));
   }
 
-  function ofFormula(formula: Formula): Truth {
+  function ofFormula(formula: LtlFormula): Truth {
     if ("body" in formula) throw new Error("bug in dscheck: a temporal formula was applied to one step");
     if (formula.op === "atom") {
       const truth = truthOf(formula.atom);
@@ -45,7 +45,7 @@ export function labellingOf({ first, made, by, standsFor, instances, partAt, ask
     };
   }
 
-  function ofAtom(atom: Atom): Truth {
+  function ofAtom(atom: AtomicProposition): Truth {
     const { isStep, shortcut } = atom;
     const compute =
       shortcut === undefined || instances.length === 0 ? memoizing(atom) : bySteps(atom, shortcut);
@@ -62,7 +62,7 @@ export function labellingOf({ first, made, by, standsFor, instances, partAt, ask
    * Evaluates <<A>>_v or ENABLED <<A>>_v from the graph's edges. A step satisfies A if some edge of action A connects
    * the same two states.
    */
-  function bySteps({ isStep, test }: Atom, { isOfAction, changes }: Shortcut): Truth {
+  function bySteps({ isStep, test }: AtomicProposition, { isOfAction, changes }: Shortcut): Truth {
     const isOwn = instances.map(isOfAction);
     const isChange: Truth =
       "test" in changes
@@ -79,7 +79,7 @@ export function labellingOf({ first, made, by, standsFor, instances, partAt, ask
     };
   }
 
-  function memoizing({ test }: Atom): Truth {
+  function memoizing({ test }: AtomicProposition): Truth {
     const root = new Map<number, Tree>();
     return (state, step) => {
       const after = made[step];

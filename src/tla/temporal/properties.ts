@@ -2,12 +2,14 @@
  * Declares the formulas under PROPERTY. As in TLC, the conjuncts about initial states, all states ([]P) and all steps
  * ([][A]_v) are checked during the search, ignoring fairness. The other conjuncts are checked after the search.
  */
+
+import type { SourceLocation } from "../../spec/call-site.ts";
 import { placing } from "../../spec/call-site.ts";
 import { UnsupportedError } from "../../spec/errors.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { Decide } from "../../spec/model/formulas.ts";
-import type { Remark } from "../../spec/model/front-end.ts";
-import { type Place, TlaError, unsupported } from "../errors.ts";
+import type { FrontEndRemark } from "../../spec/model/front-end.ts";
+import { TlaError, unsupported } from "../errors.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import { fileName } from "../parameters.ts";
 import type { NamedTerm } from "../program.ts";
@@ -15,8 +17,8 @@ import { factsOf } from "../terms/level.ts";
 import { refusalOf } from "../terms/supported.ts";
 import type { Term } from "../terms/term.ts";
 import { drawsIn } from "../uncovered.ts";
-import { type Assumed, decider } from "./decide.ts";
-import { and, type Fairness, type Formula, fair } from "./formula.ts";
+import { decider, type TemporalAssumptions } from "./decide.ts";
+import { and, type Fairness, fair, type LtlFormula } from "./formula.ts";
 import { formulaReader } from "./read-formula.ts";
 import { safetyOf, safetyTest, stepTest } from "./safety.ts";
 import { hasEventually, implications } from "./trivial.ts";
@@ -26,11 +28,11 @@ import { unchangedFirst } from "./unchanged-first.ts";
 const UNNAMED = "#part";
 
 /** Declares all properties. Returns a warning for each property that holds regardless of the actions. */
-export function declareProperties(tla: TlaModel): Remark[] {
+export function declareProperties(tla: TlaModel): FrontEndRemark[] {
   const { program, model } = tla;
-  const remarks: Remark[] = [];
+  const remarks: FrontEndRemark[] = [];
   const reader = formulaReader(tla);
-  let assumed: Assumed | null = null;
+  let assumed: TemporalAssumptions | null = null;
   for (const property of program.properties) {
     const count = model.properties.length;
     try {
@@ -79,7 +81,11 @@ export function declareProperties(tla: TlaModel): Remark[] {
     });
   }
 
-  function warnIfTrivial({ name, place }: NamedTerm, formula: Formula, { fairness, others }: Assumed): void {
+  function warnIfTrivial(
+    { name, place }: NamedTerm,
+    formula: LtlFormula,
+    { fairness, others }: TemporalAssumptions,
+  ): void {
     const rules = implications(reader.numberOf);
     const reason = rules.isValid(formula)
       ? "is a tautology"
@@ -132,9 +138,9 @@ export function declareProperties(tla: TlaModel): Remark[] {
       properties[at] = { ...properties[at], name, ...fields };
   }
 
-  function readAssumed(): Assumed {
+  function readAssumed(): TemporalAssumptions {
     program.temporal.forEach(expectNoDraw);
-    const [fairness, others]: [Fairness[], Formula[]] = [[], []];
+    const [fairness, others]: [Fairness[], LtlFormula[]] = [[], []];
     for (const conjunct of program.temporal.flatMap((term) => reader.conjunctsOf(term))) {
       const fair = reader.fairnessOf(conjunct);
       if (fair === null) others.push(reader.formulaOf(conjunct.term));
@@ -151,6 +157,6 @@ function expectNoDraw(term: Term): void {
   throw unsupported(place, `${definition.name} within a PROPERTY or fairness`, "use \\E instead");
 }
 
-function conjunctText({ file, line, column }: Place, given: readonly string[]): string {
+function conjunctText({ file, line, column }: SourceLocation, given: readonly string[]): string {
   return `The behaviour violates the conjunct at ${fileName(file)}:${line}:${column}${given.length === 0 ? "" : ` for ${given.join(", ")}`}.`;
 }

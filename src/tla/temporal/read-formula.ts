@@ -6,16 +6,16 @@ import { sharingIn } from "../terms/shared-variables.ts";
 import { unfolded } from "../terms/substitute.ts";
 import { enablingOf, isOperation, literal, operation, type Term, type TermOf } from "../terms/term.ts";
 import { textOf } from "../values/text.ts";
-import { type Case, casesOf, variablesOf } from "./closed.ts";
+import { casesOf, type InstantiatedBody, variablesOf } from "./closed.ts";
 import {
-  type Atom,
+  type AtomicProposition,
   always,
   and,
   eventually,
   type Fairness,
-  type Formula,
   fair,
   holds,
+  type LtlFormula,
   not,
   or,
   type Shortcut,
@@ -28,12 +28,12 @@ const COMBINE = "combine temporal formulas only with /\\, \\/, ~, =>, <=>, ~>, I
 
 export function formulaReader(tla: TlaModel) {
   let instancesOf: InstancesOf | null = null;
-  const meanings = new Map<Atom["test"], Term>();
+  const meanings = new Map<AtomicProposition["test"], Term>();
   const numbers = new TermNumbers();
   return { conjunctsOf, formulaOf, fairnessOf, numberOf };
 
   /** Returns the conjuncts of a formula, expanding \A and resolving constant conditions. */
-  function conjunctsOf(whole: Term, given: readonly string[] = []): Case[] {
+  function conjunctsOf(whole: Term, given: readonly string[] = []): InstantiatedBody[] {
     if (levelOf(whole) !== LEVEL.temporal) return [{ term: whole, given }];
     const term = chosen(whole);
     if (isOperation(term, "and")) return term.args.flatMap((one) => conjunctsOf(one, given));
@@ -57,14 +57,14 @@ export function formulaReader(tla: TlaModel) {
     throw wrong(term.place, `expected TRUE or FALSE, found ${textOf(value)}`);
   }
 
-  function constantCases(term: TermOf<"binder">): Case[] {
+  function constantCases(term: TermOf<"binder">): InstantiatedBody[] {
     const cases = casesOf(term, tla.program);
     if (cases !== null) return cases;
     const construct = `quantifying a temporal formula with ${term.binder} over a non-constant set`;
     throw unsupported(term.place, construct, "quantify over a constant set");
   }
 
-  function formulaOf(whole: Term): Formula {
+  function formulaOf(whole: Term): LtlFormula {
     const term = levelOf(whole) === LEVEL.temporal ? chosen(whole) : whole;
     if (levelOf(term) <= LEVEL.state) return holds(stateAtom(term));
     if (levelOf(term) === LEVEL.action)
@@ -81,7 +81,7 @@ export function formulaReader(tla: TlaModel) {
     return (term.binder === "\\A" ? and : or)(constantCases(term).map((one) => formulaOf(one.term)));
   }
 
-  function ofOperator(term: TermOf<"operator">): Formula {
+  function ofOperator(term: TermOf<"operator">): LtlFormula {
     const { operator, args, place } = term;
     if (operator === "WF" || operator === "SF") return fair(fairnessOf({ term, given: [] })!);
     if (operator === "[]" || operator === "<>") {
@@ -99,7 +99,7 @@ export function formulaReader(tla: TlaModel) {
     return connect(...args.map((one) => formulaOf(one)));
   }
 
-  function fairnessOf({ term, given }: Case): Fairness | null {
+  function fairnessOf({ term, given }: InstantiatedBody): Fairness | null {
     if (!isOperation(term, "WF") && !isOperation(term, "SF")) return null;
     const { place, operator } = term;
     const [action, subscript] = term.args as readonly [Term, Term];
@@ -129,19 +129,19 @@ export function formulaReader(tla: TlaModel) {
     );
   }
 
-  function stateAtom(term: Term): Atom {
+  function stateAtom(term: Term): AtomicProposition {
     const predicate = tla.statePredicate(term);
-    const test: Atom["test"] = (state) => predicate(state);
+    const test: AtomicProposition["test"] = (state) => predicate(state);
     meanings.set(test, term);
     return { isStep: false, test };
   }
 
   /** Returns a number for an atom. Atoms with the same number are equivalent. */
-  function numberOf({ test }: Atom): number {
+  function numberOf({ test }: AtomicProposition): number {
     return numbers.of(meanings.get(test)!);
   }
 
-  function stepAtom(action: Term, subscript: Term): Atom {
+  function stepAtom(action: Term, subscript: Term): AtomicProposition {
     const { place } = action;
     const change = operation("~", [operation("UNCHANGED", [subscript], place)], place);
     const test = stepTest(
@@ -163,7 +163,7 @@ export function formulaReader(tla: TlaModel) {
 }
 
 const CONNECTIVES: Readonly<
-  Partial<Record<TermOf<"operator">["operator"], (...args: Formula[]) => Formula>>
+  Partial<Record<TermOf<"operator">["operator"], (...args: LtlFormula[]) => LtlFormula>>
 > = {
   and: (...all) => and(all),
   or: (...all) => or(all),

@@ -3,7 +3,7 @@ import type { TlaModel } from "../model/tla-model.ts";
 import { unfold } from "../terms/substitute.ts";
 import { isOperation, type Term } from "../terms/term.ts";
 import { textOf } from "../values/text.ts";
-import type { Value } from "../values/value.ts";
+import type { TlaValue } from "../values/value.ts";
 import { casesOf, withValues } from "./closed.ts";
 import type { Shortcut } from "./formula.ts";
 import { TermNumbers } from "./term-numbers.ts";
@@ -45,6 +45,6 @@ function disjunctsOf(term: Term, { program }: TlaModel): readonly Term[] | null 
   return isOperation(term, "or") || (isOperation(term, "and") && term.args.length === 1) ? term.args : null;
 }
 
-function keyOf(action: string, values: readonly Value[]): string {
+function keyOf(action: string, values: readonly TlaValue[]): string {
   return `${action}(${values.map((value) => textOf(value)).join()})`;
 }

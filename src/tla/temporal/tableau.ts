@@ -3,52 +3,52 @@
  * built on demand. Formulas made of []<> and <>[], such as fairness, are not expanded into states. Instead,
  * fair-cycle.ts checks them on cycles, so the automaton does not grow with the number of fair actions.
  */
-import { and, type Formula, isLimit, isNow } from "./formula.ts";
+import { and, isLimit, isNow, type LtlFormula } from "./formula.ts";
 
 const MOVES_MAX = 100_000;
 
 export class TooLarge extends Error {}
 
-export interface Move {
+export interface TableauTransition {
   /** The move is allowed only on steps that satisfy this formula. */
-  readonly guard: Formula;
+  readonly guard: LtlFormula;
   /** Whether the guard depends only on the state before the step. */
   readonly isOfState: boolean;
   readonly to: number;
   /** The obligations <>F that this move defers to a later step. An accepted behaviour must not defer any forever. */
-  readonly postponed: readonly Formula[];
+  readonly postponed: readonly LtlFormula[];
 }
 
 /** One way to satisfy the formulas of a tableau state, while those formulas are still being decomposed. */
 interface Branch {
-  readonly open: Formula[];
-  readonly seen: Set<Formula>;
-  readonly now: Formula[];
-  readonly next: Formula[];
+  readonly open: LtlFormula[];
+  readonly seen: Set<LtlFormula>;
+  readonly now: LtlFormula[];
+  readonly next: LtlFormula[];
 }
 
 /** Whether a condition is an obligation <>F, which the moves must eventually fulfil. */
-export function isObligation(condition: Formula): boolean {
+export function isObligation(condition: LtlFormula): boolean {
   return condition.op === "eventually" && !isLimit(condition);
 }
 
-function isOfState(formula: Formula): boolean {
+function isOfState(formula: LtlFormula): boolean {
   return "of" in formula ? formula.of.every(isOfState) : formula.op === "atom" && !formula.atom.isStep;
 }
 
 export class Tableau {
   /** The formulas of each tableau state. State 0 is the initial state. */
-  readonly acceptanceConditions: (readonly Formula[])[] = [];
-  readonly moves: Move[] = [];
+  readonly acceptanceConditions: (readonly LtlFormula[])[] = [];
+  readonly moves: TableauTransition[] = [];
   readonly #movesFrom: (readonly number[] | undefined)[] = [];
   readonly #states = new Map<string, number>();
-  readonly #numbers = new Map<Formula, number>();
+  readonly #numbers = new Map<LtlFormula, number>();
 
   /** The subformulas under a [], which can be required repeatedly. */
-  readonly #recurring = new Set<Formula>();
+  readonly #recurring = new Set<LtlFormula>();
 
-  constructor(formula: Formula) {
-    const visit = (one: Formula, recurs: boolean): void => {
+  constructor(formula: LtlFormula) {
+    const visit = (one: LtlFormula, recurs: boolean): void => {
       if (recurs) this.#recurring.add(one);
       if ("body" in one) visit(one.body, recurs || one.op === "always");
       if ("of" in one) for (const part of one.of) visit(part, recurs);
@@ -73,7 +73,7 @@ export class Tableau {
     return this.#movesFrom[state];
   }
 
-  #stateOf(acceptanceConditions: readonly Formula[]): number {
+  #stateOf(acceptanceConditions: readonly LtlFormula[]): number {
     const numbers = this.#numbers;
     for (const condition of acceptanceConditions)
       if (!numbers.has(condition)) numbers.set(condition, numbers.size);
@@ -83,12 +83,12 @@ export class Tableau {
     return this.#states.get(key)!;
   }
 
-  #expand(acceptanceConditions: readonly Formula[]): number[] {
+  #expand(acceptanceConditions: readonly LtlFormula[]): number[] {
     const found: number[] = [];
     const branches: Branch[] = [{ open: [...acceptanceConditions], seen: new Set(), now: [], next: [] }];
     for (let branch = branches.pop(); branch !== undefined; branch = branches.pop()) {
       const { open, seen, now, next } = branch;
-      const otherwise = (first: readonly Formula[], later: readonly Formula[]): void => {
+      const otherwise = (first: readonly LtlFormula[], later: readonly LtlFormula[]): void => {
         branches.push({
           open: [...first, ...open],
           seen: new Set(seen),

@@ -1,21 +1,21 @@
 /** Recognizes tautologies and implications by syntax. The rules are sound but incomplete, and only cause warnings. */
-import { type Atom, type Formula, not } from "./formula.ts";
+import { type AtomicProposition, type LtlFormula, not } from "./formula.ts";
 
 /** `keyOf` must return equal keys only for equivalent atoms. */
-export function implications(keyOf: (atom: Atom) => unknown) {
+export function implications(keyOf: (atom: AtomicProposition) => unknown) {
   return { isValid, implies };
 
-  function isValid(formula: Formula): boolean {
+  function isValid(formula: LtlFormula): boolean {
     if (formula.op === "atom") return false;
     if ("body" in formula) return isValid(formula.body);
     if (formula.op === "and") return formula.of.every((one) => isValid(one));
     return formula.of.some((one, at) => {
-      const others: Formula = { op: "and", of: formula.of.toSpliced(at, 1).map(not) };
+      const others: LtlFormula = { op: "and", of: formula.of.toSpliced(at, 1).map(not) };
       return isValid(one) || implies(others, one);
     });
   }
 
-  function implies(given: Formula, claim: Formula): boolean {
+  function implies(given: LtlFormula, claim: LtlFormula): boolean {
     if (claim.op === "and") return claim.of.every((one) => implies(given, one));
     if (given.op === "or") return given.of.every((one) => implies(one, claim));
     if (given.op === "and" && given.of.some((one) => implies(one, claim))) return true;
@@ -28,7 +28,7 @@ export function implications(keyOf: (atom: Atom) => unknown) {
   }
 }
 
-export function hasEventually(formula: Formula): boolean {
+export function hasEventually(formula: LtlFormula): boolean {
   if ("of" in formula) return formula.of.some(hasEventually);
   return formula.op === "eventually" || (formula.op === "always" && hasEventually(formula.body));
 }

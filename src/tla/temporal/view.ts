@@ -2,7 +2,7 @@
  * Implements VIEW. Among states with equal views, TLC explores only the first that it finds. That is sound if the view
  * hides only variables on which nothing else depends. This file checks that condition on the spec's text.
  */
-import type { View } from "../../spec/model/front-end.ts";
+import type { TlaView } from "../../spec/model/front-end.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import type { Program } from "../program.ts";
 import { useOf } from "../terms/effects.ts";
@@ -20,7 +20,7 @@ export function hiddenVariables({ view, variables }: Program): Variable[] | null
 }
 
 /** Returns the spec's view. Returns null if there is none, or if it cannot change which states are distinct. */
-export function viewOf(tla: TlaModel): View | null {
+export function viewOf(tla: TlaModel): TlaView | null {
   const { view, invariants, properties, postconditions } = tla.program;
   const hidden = hiddenVariables(tla.program);
   if (view === null || hidden?.length === 0) return null;

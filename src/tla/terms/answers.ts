@@ -1,26 +1,27 @@
 /** Translates the supported uses of TLCGet, TLCSet and IOEnv, which it recognizes by syntax. Other uses are refused. */
+
+import type { SourceLocation } from "../../spec/call-site.ts";
 import { configured } from "../../spec/model/ordered.ts";
-import type { Place } from "../errors.ts";
 import type { Native } from "../library/native.ts";
 import { EXIT, GET_REGISTER, GETTERS, SET_REGISTER } from "../run/operators.ts";
-import type { Names } from "../values/names.ts";
+import type { AtomTable } from "../values/names.ts";
 import { EMPTY_TUPLE, isString, mappingOf } from "../values/value.ts";
 import { isOperation, lambda, literal, operation, type Term } from "./term.ts";
 
 /** The environment variables that a specification names. The value is undefined if the variable is not set. */
-export type Environment = ReadonlyMap<string, string | undefined>;
+export type EnvironmentVariables = ReadonlyMap<string, string | undefined>;
 
 const ARITIES = { IOEnv: 0, TLCGet: 1, TLCSet: 2 } as const;
 
-export class Answers {
+export class TlcQueries {
   /** Where the spec first asks for the search mode. The answer, "bfs", is correct only in a breadth-first search. */
-  modeAskedAt: Place | null = null;
-  readonly #names: Names;
-  readonly #environment: Environment;
+  modeAskedAt: SourceLocation | null = null;
+  readonly #names: AtomTable;
+  readonly #environment: EnvironmentVariables;
   readonly #replaced: readonly string[];
 
   /** `replaced` lists the names that the configuration overrides. */
-  constructor(names: Names, environment: Environment, replaced: readonly string[]) {
+  constructor(names: AtomTable, environment: EnvironmentVariables, replaced: readonly string[]) {
     this.#names = names;
     this.#environment = environment;
     this.#replaced = replaced.map((name) => name.split("!").at(-1)!);

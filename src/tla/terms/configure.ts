@@ -5,7 +5,7 @@ import { LIBRARY } from "../library/index.ts";
 import { dependsOn } from "../library/uses.ts";
 import { type ConfigConstant, type ConfigValue, DEFINING_MODULE } from "../syntax/config.ts";
 import type { Name } from "../syntax/tree.ts";
-import type { Names } from "../values/names.ts";
+import type { AtomTable } from "../values/names.ts";
 import { LEVEL, levelOf } from "./level.ts";
 import type { Modules } from "./modules.ts";
 import { counted } from "./resolve.ts";
@@ -138,7 +138,7 @@ function replacing(
 }
 
 function assigning(
-  names: Names,
+  names: AtomTable,
   constant: ConfigConstant,
   arity: number,
   all: readonly ConfigConstant[],

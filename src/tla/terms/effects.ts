@@ -2,16 +2,16 @@
 
 import { cached } from "../../base/maps.ts";
 import type { OfRun } from "../../spec/model/ordered.ts";
-import type { Effect, Native } from "../library/native.ts";
+import type { Native, OperatorEffect } from "../library/native.ts";
 import { factsOf } from "./level.ts";
 import { childrenOf, type Term, termsIn } from "./term.ts";
 
-export type Use = OfRun["order"];
+export type OrderDependence = OfRun["order"];
 
-const known = new WeakMap<Term, ReadonlySet<Effect>>();
+const known = new WeakMap<Term, ReadonlySet<OperatorEffect>>();
 
 /** Returns all effects in a formula. Loading asks for many kinds of effects, and a large spec is slow to traverse. */
-function effectsIn(formula: Term): ReadonlySet<Effect> {
+function effectsIn(formula: Term): ReadonlySet<OperatorEffect> {
   return cached(known, formula, () => {
     const natives = termsIn(formula).filter((term) => term.kind === "native");
     return new Set(natives.flatMap(({ native }) => native.effects ?? []));
@@ -24,10 +24,10 @@ function effectsIn(formula: Term): ReadonlySet<Effect> {
  */
 export function useOf(
   formulas: readonly (Term | { readonly term: Term } | null)[],
-  effects: readonly Effect[],
+  effects: readonly OperatorEffect[],
   isRepeated = false,
   outside?: Native,
-): Use {
+): OrderDependence {
   const roots = formulas.flatMap((one) => (one === null ? [] : "term" in one ? one.term : one));
   if (!roots.some((root) => effects.some((one) => effectsIn(root).has(one)))) return null;
   const terms = new Set(isRepeated ? roots : termsIn(...roots));

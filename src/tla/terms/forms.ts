@@ -1,6 +1,6 @@
 /** Recognizes and decomposes common forms of terms. */
 import { compare } from "../values/order.ts";
-import type { Value } from "../values/value.ts";
+import type { TlaValue } from "../values/value.ts";
 import { factsOf, isFixed } from "./level.ts";
 import { unfold } from "./substitute.ts";
 import { isOperation, type Local, type Term, type TermOf } from "./term.ts";
@@ -42,9 +42,9 @@ export function armsOf({ args }: TermOf<"operator">): { arms: [Term, Term][]; ot
 }
 
 /** Returns the fields of `[a |-> x]` or `[a : S]`, sorted. */
-export function fieldsOf(term: TermOf<"operator">): [Value, Term][] {
+export function fieldsOf(term: TermOf<"operator">): [TlaValue, Term][] {
   return armsOf(term)
-    .arms.map(([key, one]): [Value, Term] => [(key as TermOf<"value">).value, one])
+    .arms.map(([key, one]): [TlaValue, Term] => [(key as TermOf<"value">).value, one])
     .sort(([one], [other]) => compare(one, other));
 }
 

@@ -1,9 +1,16 @@
 /** Computes the level of a term and its free locals. Results are cached, so call this only after the spec is loaded. */
-import { childrenOf, type Definition, type Local, localsOf, type Operator, type Term } from "./term.ts";
+import {
+  type BuiltInOperator,
+  childrenOf,
+  type Definition,
+  type Local,
+  localsOf,
+  type Term,
+} from "./term.ts";
 
 export const LEVEL = { constant: 0, state: 1, action: 2, temporal: 3 } as const;
 
-export interface Facts {
+export interface TermFacts {
   /** A value of LEVEL. Free parameters count as constants. */
   readonly level: number;
   /** The free locals, including the locals that the term uses through called definitions and through other locals. */
@@ -12,13 +19,13 @@ export interface Facts {
   readonly carried: ReadonlySet<Local>;
   /** Whether the term contains ENABLED or `\cdot`. Calls must then be inlined, since an argument may be an action. */
   readonly hasEnabled: boolean;
-  /** Whether the term has an effect (see Effect), so that its value must not be cached. */
+  /** Whether the term has an effect (see OperatorEffect), so that its value must not be cached. */
   readonly hasEffect: boolean;
   readonly draws: boolean;
 }
 
 const NONE: ReadonlySet<Local> = new Set();
-const CONSTANT: Facts = {
+const CONSTANT: TermFacts = {
   level: LEVEL.constant,
   free: NONE,
   carried: NONE,
@@ -26,12 +33,12 @@ const CONSTANT: Facts = {
   hasEffect: false,
   draws: false,
 };
-const OF_ACTIONS: readonly Operator[] = ["'", "UNCHANGED", "[A]_v", "<<A>>_v", "\\cdot"];
+const OF_ACTIONS: readonly BuiltInOperator[] = ["'", "UNCHANGED", "[A]_v", "<<A>>_v", "\\cdot"];
 const OF_STATES: readonly string[] = ["level", "count", "get", "set"];
 const TEMPORAL: readonly string[] = ["[]", "<>", "~>", "-+->", "WF", "SF", "\\AA", "\\EE"];
 
-const known = new WeakMap<Term, Facts>();
-const ofBodies = new WeakMap<Definition, Facts>();
+const known = new WeakMap<Term, TermFacts>();
+const ofBodies = new WeakMap<Definition, TermFacts>();
 const calledBy = new WeakMap<Definition, ReadonlySet<Definition>>();
 
 export function levelOf(term: Term): number {
@@ -50,7 +57,7 @@ export function isDrawnOnce(definition: Definition): boolean {
   return draws && level === LEVEL.constant && free.size + definition.parameters.length === 0;
 }
 
-export function factsOf(term: Term, cache = known): Facts {
+export function factsOf(term: Term, cache = known): TermFacts {
   let facts = cache.get(term);
   if (facts === undefined) {
     facts = derive(term, cache);
@@ -86,7 +93,7 @@ function reachedFrom(definition: Definition): ReadonlySet<Definition> {
   return reached;
 }
 
-function ofBody(definition: Definition): Facts {
+function ofBody(definition: Definition): TermFacts {
   if (!ofBodies.has(definition)) {
     if (isRecursive(definition)) settle([...reachedFrom(definition)].filter((one) => !ofBodies.has(one)));
     else ofBodies.set(definition, factsOf(definition.body));
@@ -96,7 +103,7 @@ function ofBody(definition: Definition): Facts {
 
 /** Computes the facts of mutually recursive definitions as a least fixed point. */
 function settle(definitions: readonly Definition[]): void {
-  const amountOf = (facts: Facts): number =>
+  const amountOf = (facts: TermFacts): number =>
     facts.level +
     facts.free.size +
     facts.carried.size +
@@ -114,7 +121,7 @@ function settle(definitions: readonly Definition[]): void {
   }
 }
 
-function derive(term: Term, cache: WeakMap<Term, Facts>): Facts {
+function derive(term: Term, cache: WeakMap<Term, TermFacts>): TermFacts {
   const children = childrenOf(term).map((child) => factsOf(child, cache));
   if (term.kind === "call") {
     const { parameters } = term.definition;
@@ -128,7 +135,7 @@ function derive(term: Term, cache: WeakMap<Term, Facts>): Facts {
   // A LET definition contributes its level only where it is used.
   if (term.kind === "let") children[0] = levelless(children[0]);
   const facts = outside(children.reduce(joined, CONSTANT), localsOf(term));
-  const atLeast = (level: number): Facts => ({ ...facts, level: Math.max(level, facts.level) });
+  const atLeast = (level: number): TermFacts => ({ ...facts, level: Math.max(level, facts.level) });
   switch (term.kind) {
     case "variable":
     case "mapped":
@@ -159,16 +166,16 @@ function derive(term: Term, cache: WeakMap<Term, Facts>): Facts {
   }
 }
 
-function levelless(facts: Facts): Facts {
+function levelless(facts: TermFacts): TermFacts {
   return { ...facts, level: LEVEL.constant, carried: NONE };
 }
 
-function outside(facts: Facts, locals: readonly Local[]): Facts {
+function outside(facts: TermFacts, locals: readonly Local[]): TermFacts {
   if (locals.length === 0) return facts;
   return { ...facts, free: without(facts.free, locals), carried: without(facts.carried, locals) };
 }
 
-function joined(a: Facts, b: Facts): Facts {
+function joined(a: TermFacts, b: TermFacts): TermFacts {
   if (a === CONSTANT || b === CONSTANT) return a === CONSTANT ? b : a;
   return {
     level: Math.max(a.level, b.level),

@@ -4,21 +4,22 @@
  */
 
 import { addTo, cached } from "../../base/maps.ts";
-import { type Place, TlaError, wrong } from "../errors.ts";
+import type { SourceLocation } from "../../spec/call-site.ts";
+import { TlaError, wrong } from "../errors.ts";
 import { definitionsOf, LIBRARY, overrideOf } from "../library/index.ts";
 import type {
-  Declared,
   DefinitionSyntax,
   Expression,
   InstanceSyntax,
   ModuleSyntax,
   Name,
+  NameWithArity,
   StatementSyntax,
-  Unit,
+  UnitSyntax,
 } from "../syntax/tree.ts";
-import type { Names } from "../values/names.ts";
-import type { Answers } from "./answers.ts";
-import { counted, declareLocal, type Environment, isBuiltInName, Resolver } from "./resolve.ts";
+import type { AtomTable } from "../values/names.ts";
+import type { TlcQueries } from "./answers.ts";
+import { counted, declareLocal, isBuiltInName, Resolver, type ResolvingContext } from "./resolve.ts";
 import { type DefinitionMeaning, isDeclared, type Meaning, NameScope } from "./scope.ts";
 import {
   type Definition,
@@ -31,17 +32,17 @@ import {
 
 export interface NamedTerm {
   readonly name: string;
-  readonly place: Place;
+  readonly place: SourceLocation;
   readonly term: Term;
 }
 
 /** All modules of one specification. */
 export class Modules {
-  readonly names: Names;
-  readonly answers: Answers;
+  readonly names: AtomTable;
+  readonly answers: TlcQueries;
   readonly files: ReadonlyMap<string, ModuleSyntax>;
   readonly variables: Variable[] = [];
-  readonly mapped: { name: string; index: number; place: Place }[] = [];
+  readonly mapped: { name: string; index: number; place: SourceLocation }[] = [];
   readonly constants: Definition[] = [];
   readonly assumptions: NamedTerm[] = [];
   /** Maps the name of a module to its scope in one of its instances. */
@@ -59,7 +60,12 @@ export class Modules {
   readonly root: NameScope;
   readonly #resolver: Resolver;
 
-  constructor(root: ModuleSyntax, files: ReadonlyMap<string, ModuleSyntax>, names: Names, answers: Answers) {
+  constructor(
+    root: ModuleSyntax,
+    files: ReadonlyMap<string, ModuleSyntax>,
+    names: AtomTable,
+    answers: TlcQueries,
+  ) {
     this.answers = answers;
     this.names = names;
     this.files = files;
@@ -116,20 +122,23 @@ export class Modules {
 }
 
 /** Returns a placeholder for a constant or RECURSIVE name. `defined` gives the arities of its parameters, if known. */
-function undefinedYet({ name, place, arity }: Declared, defined: readonly Declared[] = []): Definition {
+function undefinedYet(
+  { name, place, arity }: NameWithArity,
+  defined: readonly NameWithArity[] = [],
+): Definition {
   const parameters = Array.from({ length: arity }, (_, at) => newLocal("_", "parameter", defined[at]?.arity));
   return { name, place, parameters, body: { kind: "unsupported", construct: name, remedy: "", place } };
 }
 
 /** The root module or an INSTANCE, with the modules that it extends. */
-class Instance implements Environment {
-  readonly names: Names;
-  readonly answers: Answers;
+class Instance implements ResolvingContext {
+  readonly names: AtomTable;
+  readonly answers: TlcQueries;
   readonly own: Variable[];
   readonly resolver = new Resolver(this);
   readonly #all: Modules;
   /** Returns the term that is substituted for a constant or variable. Null for the root module. */
-  readonly #substitute: ((declared: Declared) => Term) | null;
+  readonly #substitute: ((declared: NameWithArity) => Term) | null;
   readonly #declared = new Map<string, Meaning>();
   readonly #scopes = new Map<ModuleSyntax, NameScope>();
   /** The outer variables that WITH has already substituted for a variable of this instance. */
@@ -138,7 +147,11 @@ class Instance implements Environment {
   /** The scopes around the submodules that this instance has read. */
   readonly #enclosing: NameScope[] = [];
 
-  constructor(all: Modules, substitute: ((declared: Declared) => Term) | null, own: readonly Variable[]) {
+  constructor(
+    all: Modules,
+    substitute: ((declared: NameWithArity) => Term) | null,
+    own: readonly Variable[],
+  ) {
     this.#all = all;
     this.names = all.names;
     this.answers = all.answers;
@@ -183,7 +196,7 @@ class Instance implements Environment {
   }
 
   /** Adds the declarations and definitions in `units` to a scope. `module` is null in a LET. */
-  defineAll(units: readonly Unit[], scope: NameScope, module: ModuleSyntax | null = null): Local[] {
+  defineAll(units: readonly UnitSyntax[], scope: NameScope, module: ModuleSyntax | null = null): Local[] {
     const locals: Local[] = [];
     const announced = new Map<string, Definition>();
     for (const unit of units)
@@ -229,13 +242,13 @@ class Instance implements Environment {
   }
 
   /** Reuses the meaning of a name that is already declared. As in TLC, two extended modules may declare one name. */
-  #declare(kind: "constants" | "variables", declared: Declared): Meaning {
+  #declare(kind: "constants" | "variables", declared: NameWithArity): Meaning {
     return cached(this.#declared, declared.name, () =>
       kind === "constants" ? this.#constant(declared) : { kind: "variable", term: this.#variable(declared) },
     );
   }
 
-  #constant(declared: Declared): Meaning {
+  #constant(declared: NameWithArity): Meaning {
     const definition = undefinedYet(declared);
     const by = this.#substitute?.(declared);
     if (by === undefined) this.#all.constants.push(definition);
@@ -247,7 +260,7 @@ class Instance implements Environment {
     return this.#all.meaningOf(definition, definition, "constant");
   }
 
-  #variable(declared: Declared): Term {
+  #variable(declared: NameWithArity): Term {
     const { name, place } = declared;
     const variable = { name, place, index: this.#all.variables.length };
     const body = this.#substitute?.(declared);
@@ -332,7 +345,7 @@ class Instance implements Environment {
     const inner = new NameScope(scope);
     const parameters = unit.parameters.map((one) => declareLocal(inner, one, "parameter"));
     const unused = new Set(substitutions);
-    const substitute = ({ name, arity }: Declared): Term => {
+    const substitute = ({ name, arity }: NameWithArity): Term => {
       const given = substitutions.find((one) => one.name === name);
       if (given !== undefined) unused.delete(given);
       else if (inner.find(name) === undefined)

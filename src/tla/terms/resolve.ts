@@ -1,33 +1,34 @@
 /** Turns expressions into terms: resolves each name, and checks the number and arity of arguments. */
 
-import { type Place, UndefinedName, wrong } from "../errors.ts";
-import type { Applied, Declared, Expression, ExpressionOf, Name, Unit } from "../syntax/tree.ts";
-import type { Names } from "../values/names.ts";
-import { FiniteSet, type Value } from "../values/value.ts";
-import type { Answers } from "./answers.ts";
+import type { SourceLocation } from "../../spec/call-site.ts";
+import { UndefinedName, wrong } from "../errors.ts";
+import type { Applied, Expression, ExpressionOf, Name, NameWithArity, UnitSyntax } from "../syntax/tree.ts";
+import type { AtomTable } from "../values/names.ts";
+import { FiniteSet, type TlaValue } from "../values/value.ts";
+import type { TlcQueries } from "./answers.ts";
 import { type DefinitionMeaning, type Meaning, NameScope } from "./scope.ts";
 import { subexpression } from "./subexpression.ts";
 import {
+  type BuiltInOperator,
   type Definition,
   type Local,
   lambda,
   literal,
   type ModuleIdentity,
   newLocal,
-  type Operator,
   type Term,
   type Variable,
 } from "./term.ts";
 
-export interface Environment {
-  readonly names: Names;
-  readonly answers: Answers;
+export interface ResolvingContext {
+  readonly names: AtomTable;
+  readonly answers: TlcQueries;
   /** The mapped variables of the enclosing instance; see `own` in Term. */
   readonly own: readonly Variable[];
   /** In a submodule, returns the enclosing module if that module defines `name`. Otherwise returns null. */
   enclosingOf(name: string, meaning: Meaning): ModuleIdentity | null;
   /** Adds the definitions of a LET to a scope. Returns the locals that were created for them. */
-  defineAll(units: readonly Unit[], scope: NameScope): Local[];
+  defineAll(units: readonly UnitSyntax[], scope: NameScope): Local[];
   /** Returns the definition for `M(a)!Op(b)`: a copy of Op that takes the instance's `parameters` before its own. */
   alias(definition: Definition, parameters: readonly Local[]): Definition;
 }
@@ -38,17 +39,17 @@ interface UnappliedName {
   readonly call: (args: readonly Term[]) => Term;
 }
 
-const VALUES = new Map<string, Value>(
+const VALUES = new Map<string, TlaValue>(
   Object.entries({ TRUE: true, FALSE: false, BOOLEAN: new FiniteSet([false, true]) }),
 );
 
 /** The built-in operators that are written as a symbol or keyword, indexed by arity. */
-const SYMBOLS: readonly (readonly Operator[])[] = [
+const SYMBOLS: readonly (readonly BuiltInOperator[])[] = [
   ["STRING"],
   ["~", "'", "[]", "<>", "ENABLED", "UNCHANGED", "SUBSET", "UNION", "DOMAIN"],
   ["=>", "<=>", "=", "#", "\\in", "\\notin", "\\subseteq", "\\cup", "\\cap", "\\", "\\cdot", "~>", "-+->"],
 ];
-const BUILT_IN = new Map<string, readonly [Operator, number]>([
+const BUILT_IN = new Map<string, readonly [BuiltInOperator, number]>([
   ...SYMBOLS.flatMap((all, arity) => all.map((operator) => [operator, [operator, arity]] as const)),
   ["/\\", ["and", 2]],
   ["\\/", ["or", 2]],
@@ -58,16 +59,20 @@ export function isBuiltInName(name: string): boolean {
   return VALUES.has(name) || BUILT_IN.has(name);
 }
 
-export function declareLocal(scope: NameScope, name: Name | Declared, role: "bound" | "parameter"): Local {
+export function declareLocal(
+  scope: NameScope,
+  name: Name | NameWithArity,
+  role: "bound" | "parameter",
+): Local {
   const local = newLocal(name.name, role, "arity" in name ? name.arity : 0);
   scope.add(name, { kind: "local", local });
   return local;
 }
 
 export class Resolver {
-  readonly #around: Environment;
+  readonly #around: ResolvingContext;
 
-  constructor(around: Environment) {
+  constructor(around: ResolvingContext) {
     this.#around = around;
   }
 
@@ -170,7 +175,7 @@ export class Resolver {
     }
   }
 
-  #operationOf(operator: Operator, args: readonly Term[], place: Place): Term {
+  #operationOf(operator: BuiltInOperator, args: readonly Term[], place: SourceLocation): Term {
     const term = { kind: "operator", operator, args, place } as const;
     return ["ENABLED", "WF", "SF", "\\cdot"].includes(operator)
       ? { ...term, own: this.#around.own }

@@ -3,10 +3,10 @@ import { cached } from "../../base/maps.ts";
 import { bindsElsewhere, marked } from "./givers.ts";
 import { capturedBy, factsOf, isDrawnOnce, isFixed, isRecursive, LEVEL } from "./level.ts";
 import {
+  type BuiltInOperator,
   type Definition,
   isOperation,
   type Local,
-  type Operator,
   type Term,
   type TermOf,
   use,
@@ -45,7 +45,7 @@ export function unfolded(term: Term): Term {
 }
 
 /** Unfolds a term, and flattens nested uses of `operator`. For "tuple", `<<a, <<b, c>>>>` gives a, b and c. */
-export function flattened(written: Term, operator: Operator): Term[] {
+export function flattened(written: Term, operator: BuiltInOperator): Term[] {
   const term = unfolded(written);
   return isOperation(term, operator) ? term.args.flatMap((arg) => flattened(arg, operator)) : [term];
 }

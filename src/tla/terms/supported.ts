@@ -1,5 +1,7 @@
 /** Refuses a formula that uses an unsupported construct or primes an action, before any state is explored. */
-import { type Place, TlaError, unsupported, wrong } from "../errors.ts";
+
+import type { SourceLocation } from "../../spec/call-site.ts";
+import { TlaError, unsupported, wrong } from "../errors.ts";
 import { useOf } from "./effects.ts";
 import { bindsElsewhere } from "./givers.ts";
 import { isRecursive, LEVEL, levelOf } from "./level.ts";
@@ -19,7 +21,7 @@ export function refusalOf(formula: Term): TlaError | null {
 
 export function expectSupported(formula: Term): void {
   const seen = new Set<Term>();
-  const enter = (term: Term, place: Place): void => {
+  const enter = (term: Term, place: SourceLocation): void => {
     if (seen.has(term) || accepted.has(term)) return;
     seen.add(term);
     visit(term, place);

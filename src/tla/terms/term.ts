@@ -2,9 +2,10 @@
  * Terms are expressions with resolved names. Module instances are expanded, and the configuration's constants and
  * replacements are applied. A name is an object, so two names with the same text are never confused.
  */
-import type { Place } from "../errors.ts";
+
+import type { SourceLocation } from "../../spec/call-site.ts";
 import type { Native } from "../library/native.ts";
-import type { Value } from "../values/value.ts";
+import type { TlaValue } from "../values/value.ts";
 import type { Variable } from "./variable.ts";
 
 export type { Variable };
@@ -28,7 +29,7 @@ export interface Local {
 /** An operator or a constant. The body of an operator in a LET may use the locals of enclosing scopes. */
 export interface Definition {
   readonly name: string;
-  readonly place: Place;
+  readonly place: SourceLocation;
   /** Whether the definition belongs to an instantiated module. */
   readonly isOfInstance?: boolean;
   parameters: readonly Local[];
@@ -37,7 +38,7 @@ export interface Definition {
 }
 
 /** `x \in set`, or `<<x, y>> \in set`. `x, y \in S` is two bounds. */
-export interface Bound {
+export interface QuantifierBound {
   readonly locals: readonly Local[];
   readonly isTuple: boolean;
   /** Null in `\E x : P`. */
@@ -49,7 +50,7 @@ export interface Bound {
  * condition and result, then OTHER if there is one; `record` and `records` take pairs of field and term. `[A]_v`,
  * `<<A>>_v`, `WF` and `SF` take the action first and the subscript second. `r.a` is `apply` with a string.
  */
-export type Operator =
+export type BuiltInOperator =
   | ("and" | "or" | "~" | "=>" | "<=>" | "=" | "#" | "if" | "case")
   | ("\\in" | "\\notin" | "\\subseteq" | "\\cup" | "\\cap" | "\\" | "SUBSET" | "UNION" | "DOMAIN")
   | ("set" | "tuple" | "record" | "records" | "functions" | "product" | "apply" | "STRING")
@@ -63,8 +64,8 @@ export type Binder = "\\A" | "\\E" | "CHOOSE" | "filter" | "map" | "function" | 
 export type ModuleIdentity = readonly Variable[];
 
 /** `givenBy` is the module that passed the term as an argument; see givers.ts. */
-export type Term = { readonly place: Place; readonly givenBy?: ModuleIdentity } & (
-  | { readonly kind: "value"; readonly value: Value }
+export type Term = { readonly place: SourceLocation; readonly givenBy?: ModuleIdentity } & (
+  | { readonly kind: "value"; readonly value: TlaValue }
   | { readonly kind: "variable"; readonly variable: Variable }
   | { readonly kind: "local"; readonly local: Local; readonly args: readonly Term[] }
   | {
@@ -80,7 +81,7 @@ export type Term = { readonly place: Place; readonly givenBy?: ModuleIdentity } 
     }
   | {
       readonly kind: "operator";
-      readonly operator: Operator;
+      readonly operator: BuiltInOperator;
       readonly args: readonly Term[];
       /** For ENABLED, WF, SF and `\cdot`: the enclosing instance's variables, which the operator assigns directly. */
       readonly own?: readonly Variable[];
@@ -92,7 +93,7 @@ export type Term = { readonly place: Place; readonly givenBy?: ModuleIdentity } 
   | {
       readonly kind: "binder";
       readonly binder: Binder;
-      readonly bounds: readonly Bound[];
+      readonly bounds: readonly QuantifierBound[];
       readonly body: Term;
       /** The name by which a recursive function applies itself. */
       readonly self: Local | null;
@@ -114,7 +115,7 @@ export type Term = { readonly place: Place; readonly givenBy?: ModuleIdentity } 
 
 export type TermOf<Kind extends Term["kind"]> = Extract<Term, { readonly kind: Kind }>;
 
-export function operation(operator: Operator, args: readonly Term[], place: Place): Term {
+export function operation(operator: BuiltInOperator, args: readonly Term[], place: SourceLocation): Term {
   return { kind: "operator", operator, args, place };
 }
 
@@ -123,14 +124,14 @@ export function enablingOf(fairness: TermOf<"operator">): TermOf<"operator"> {
   return { ...fairness, operator: "ENABLED", args: [operation("<<A>>_v", fairness.args, fairness.place)] };
 }
 
-export function isOperation<const O extends Operator>(
+export function isOperation<const O extends BuiltInOperator>(
   term: Term,
   operator: O,
 ): term is TermOf<"operator"> & { readonly operator: O } {
   return term.kind === "operator" && term.operator === operator;
 }
 
-export function literal(value: Value, place: Place): Term {
+export function literal(value: TlaValue, place: SourceLocation): Term {
   return { kind: "value", value, place };
 }
 
@@ -139,12 +140,12 @@ export function newLocal(name: string, role: "bound" | "parameter", arity = 0): 
 }
 
 /** Returns a term that refers to a local. An operator is wrapped in a lambda, as operator arguments must be. */
-export function use(local: Local, place: Place): Term {
+export function use(local: Local, place: SourceLocation): Term {
   if (local.arity === 0) return { kind: "local", local, args: [], place };
   return lambda(local.arity, (args) => ({ kind: "local", local, args, place }), place);
 }
 
-export function lambda(arity: number, bodyOf: (args: readonly Term[]) => Term, place: Place): Term {
+export function lambda(arity: number, bodyOf: (args: readonly Term[]) => Term, place: SourceLocation): Term {
   const parameters = Array.from({ length: arity }, () => newLocal("_", "parameter"));
   return { kind: "lambda", parameters, body: bodyOf(parameters.map((one) => use(one, place))), place };
 }

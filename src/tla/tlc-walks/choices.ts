@@ -1,20 +1,20 @@
 /** The action instances among which a step of TLC's simulation chooses. */
 import type { TlaModel } from "../model/tla-model.ts";
-import { type Move, movesOf } from "../run/moves.ts";
+import { movesOf, type SolvableInstance } from "../run/moves.ts";
 import { LEVEL, levelOf } from "../terms/level.ts";
 import { localsOf, type Term } from "../terms/term.ts";
 import { Inputs } from "./inputs.ts";
 
-export interface Candidate extends Move {
+export interface GuardedInstance extends SolvableInstance {
   /** The inputs of the last evaluation in which the move was disabled. */
   readonly disabledBy: Inputs;
 }
 
 /** The moves that TLC treats as one action instance. */
-export type Choice = readonly Candidate[];
+export type InstanceGroup = readonly GuardedInstance[];
 
-export function choicesOf(tla: TlaModel): Choice[] {
-  const choices: Candidate[][] = [];
+export function choicesOf(tla: TlaModel): InstanceGroup[] {
+  const choices: GuardedInstance[][] = [];
   for (const move of movesOf(tla)) {
     const candidate = { ...move, disabledBy: new Inputs(move.action.term) };
     const last = choices.at(-1);
@@ -24,7 +24,7 @@ export function choicesOf(tla: TlaModel): Choice[] {
   return choices;
 }
 
-function areOneAction(one: Move, other: Move): boolean {
+function areOneAction(one: SolvableInstance, other: SolvableInstance): boolean {
   const shared = one.action.path.slice(0, one.action.path.findIndex(isOpaque) + 1);
   return (
     shared.length > 0 &&

@@ -5,14 +5,14 @@
 import type { Frame } from "../compile/frame.ts";
 import { factsOf } from "../terms/level.ts";
 import type { Term } from "../terms/term.ts";
-import type { Value } from "../values/value.ts";
+import type { TlaValue } from "../values/value.ts";
 
 /** The variables that one evaluation of a formula has read, with their values. */
 export class Inputs {
   readonly #isPure: boolean;
   readonly #indexes: number[] = [];
   #count = 0;
-  #state: readonly Value[] | null = null;
+  #state: readonly TlaValue[] | null = null;
 
   /** `ignoresEffects`: whether the formula's effects are off, and cannot change its value. */
   constructor(formula: Term, ignoresEffects = false) {
@@ -21,7 +21,7 @@ export class Inputs {
   }
 
   /** Whether an evaluation in `state` would repeat the recorded one. */
-  areSameIn(state: readonly Value[]): boolean {
+  areSameIn(state: readonly TlaValue[]): boolean {
     const recorded = this.#state;
     if (recorded === null) return false;
     const indexes = this.#indexes;
@@ -34,7 +34,7 @@ export class Inputs {
   }
 
   /** Call this after an evaluation in `frame`, which has loaded from `state` only the variables that were read. */
-  record(state: readonly Value[], { values }: Frame): void {
+  record(state: readonly TlaValue[], { values }: Frame): void {
     if (!this.#isPure) return;
     this.#state = state;
     this.#count = 0;

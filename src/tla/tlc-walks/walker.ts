@@ -5,28 +5,28 @@
  */
 
 import type {
-  Counts,
   OrderedResult,
   Team,
+  TlcStatistics,
   WalkerResults,
   WalkOptions,
-  Write,
+  WriteText,
 } from "../../spec/model/ordered.ts";
 import type { Frame } from "../compile/frame.ts";
 import { valuesIn } from "../model/sample.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import { fileName } from "../parameters.ts";
-import { Checks, emptyResult } from "../run/checks.ts";
-import type { Move } from "../run/moves.ts";
+import { emptyResult, FormulaChecks } from "../run/checks.ts";
+import type { SolvableInstance } from "../run/moves.ts";
 import { OrderedGraph } from "../run/ordered-graph.ts";
 import { LIVE } from "../run/run.ts";
-import { frameOf, type Node, pathTo } from "../run/seen.ts";
+import { frameOf, pathTo, type SeenState } from "../run/seen.ts";
 import { stateText } from "../run/state-dump.ts";
 import { callOf } from "../run/trace.ts";
 import { useOf } from "../terms/effects.ts";
 import { LEVEL } from "../terms/level.ts";
 import { areSame } from "../values/order.ts";
-import { type Candidate, type Choice, choicesOf } from "./choices.ts";
+import { choicesOf, type GuardedInstance, type InstanceGroup } from "./choices.ts";
 import { Dice, stridesFor } from "./dice.ts";
 import { Inputs } from "./inputs.ts";
 import { walkedOf } from "./merge.ts";
@@ -39,20 +39,20 @@ export class Walker {
   readonly #tla: TlaModel;
   readonly #options: WalkOptions;
   readonly #result: OrderedResult;
-  readonly #checks: Checks;
+  readonly #checks: FormulaChecks;
   readonly #dice: Dice;
-  readonly #choices: readonly Choice[];
+  readonly #choices: readonly InstanceGroup[];
   /** For each invariant, the inputs of its last evaluation. */
   readonly #checkedBy: readonly Inputs[];
   readonly #strides: readonly number[];
-  readonly #starts: readonly Node[];
+  readonly #starts: readonly SeenState[];
   readonly #sharesRegisters: boolean;
   readonly #foundAt: number[] = [];
   /** The last state of the current walk, or null between walks. */
-  #node: Node | null = null;
+  #node: SeenState | null = null;
   /** The move that is being tried, and its successors within the constraints. */
-  #move: Move | null = null;
-  #successors: Node[] = [];
+  #move: SolvableInstance | null = null;
+  #successors: SeenState[] = [];
   /** The actions that were found enabled in this step. */
   #enabled: string[] = [];
   #stepCount = 0;
@@ -66,7 +66,7 @@ export class Walker {
     this.#tla = tla;
     this.#options = options;
     this.#result = emptyResult(tla, false);
-    this.#checks = new Checks(tla, options, this.#result);
+    this.#checks = new FormulaChecks(tla, options, this.#result);
     this.#dice = new Dice(walks.seed, team.worker);
     this.#choices = choicesOf(tla);
     this.#checkedBy = this.#checks.tests.states.map(({ term }) => new Inputs(term));
@@ -126,7 +126,7 @@ export class Walker {
     return !this.#checks.isOver;
   }
 
-  #beginWalk(): Node | null {
+  #beginWalk(): SeenState | null {
     const { team, walks } = this.#options;
     const { counts } = this.#result;
     if (this.#walkCount === walks.count || this.#starts.length === 0 || this.#checks.isOver) return null;
@@ -136,7 +136,7 @@ export class Walker {
     return this.#dice.pick(this.#starts);
   }
 
-  #endWalk(last: Node): void {
+  #endWalk(last: SeenState): void {
     const { properties, team, walks, open } = this.#options;
     if (properties.some(({ decide }) => decide))
       this.#checks.decide(OrderedGraph.ofWalk(this.#tla.program, pathTo(last)), () => team.isInterrupted);
@@ -162,7 +162,7 @@ export class Walker {
   }
 
   /** Returns null if the walk ends in `node`. */
-  #successorOf(node: Node): Node | null {
+  #successorOf(node: SeenState): SeenState | null {
     const choices = this.#choices;
     const stride = this.#dice.pick(this.#strides);
     this.#enabled = [];
@@ -182,7 +182,7 @@ export class Walker {
   }
 
   /** Adds the successors by one move, and counts them. */
-  #tryMove(node: Node, move: Candidate): void {
+  #tryMove(node: SeenState, move: GuardedInstance): void {
     const { counts, actions } = this.#result;
     const before = counts.generated;
     const frame = frameOf(node);
@@ -200,7 +200,7 @@ export class Walker {
     this.#enabled.push(name);
   }
 
-  #checkInvariants(node: Node): void {
+  #checkInvariants(node: SeenState): void {
     const tests = this.#checks.tests.states;
     for (let at = 0; at < tests.length; at++) {
       if (this.#checkedBy[at].areSameIn(node.values)) continue;
@@ -243,7 +243,7 @@ export class Walker {
 }
 
 /** Returns the statistics of TLCGet. As in TLC, only the diameter belongs to one worker: it counts its walks. */
-function sharedCounts(own: Counts, team: Team): Counts {
+function sharedCounts(own: TlcStatistics, team: Team): TlcStatistics {
   return {
     ...own,
     get generated() {
@@ -259,7 +259,7 @@ function sharedCounts(own: Counts, team: Team): Counts {
 }
 
 /** Writes a walk for `-simulate file=`, as a module with a definition for each state. As in TLC, stuttering steps are left out. */
-function writeWalk(tla: TlaModel, walk: readonly Node[], file: string, write: Write): void {
+function writeWalk(tla: TlaModel, walk: readonly SeenState[], file: string, write: WriteText): void {
   const changes = walk.filter(({ parent, values }) => parent === null || !areSame(parent.values, values));
   write(`---------------- MODULE ${file} -----------------\n`);
   for (const [at, node] of changes.entries())
@@ -268,7 +268,7 @@ function writeWalk(tla: TlaModel, walk: readonly Node[], file: string, write: Wr
   write();
 }
 
-function labelOf(tla: TlaModel, { move }: Node): string {
+function labelOf(tla: TlaModel, { move }: SeenState): string {
   const init = tla.program.init!;
   const call = move && callOf(tla, move);
   const { file, line, column } = move?.action.place ?? init.place;

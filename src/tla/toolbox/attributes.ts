@@ -1,20 +1,22 @@
 /** Reads the XML of a Toolbox `.launch` file. Refuses unknown syntax, because it might hide a property to check. */
-import { type Place, TlaError } from "../errors.ts";
+
+import type { SourceLocation } from "../../spec/call-site.ts";
+import { TlaError } from "../errors.ts";
 import type { SourceText } from "../syntax/lexer.ts";
 
-export interface Entry {
+export interface LaunchEntry {
   readonly text: string;
-  readonly place: Place;
+  readonly place: SourceLocation;
 }
 
 const ENTITIES: Readonly<Record<string, string>> = { lt: "<", gt: ">", amp: "&", quot: '"', apos: "'" };
 const MODEL_TYPE = "org.lamport.tla.toolbox.tool.tlc.modelCheck";
 
 /** Returns the values of each attribute, by key. An attribute that is not a list has one value. */
-export function attributesOf({ file, text }: SourceText): Map<string, Entry[]> {
-  const attributes = new Map<string, Entry[]>();
+export function attributesOf({ file, text }: SourceText): Map<string, LaunchEntry[]> {
+  const attributes = new Map<string, LaunchEntry[]>();
   const piece = /\s+|<\?.*?\?>|<!--.*?-->|<(\/?\w+)((?:\s+\w+="[^"]*")*)\s*\/?>/sy;
-  let list: Entry[] = [];
+  let list: LaunchEntry[] = [];
   for (let line = 1; ;) {
     const place = { file, line, column: 1 };
     const [whole, tag, inner = ""] = piece.exec(text) ?? [];

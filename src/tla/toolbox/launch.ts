@@ -6,10 +6,10 @@
 import { misconfigured } from "../errors.ts";
 import { DEFINING_MODULE, KEYWORDS } from "../syntax/config.ts";
 import type { SourceText } from "../syntax/lexer.ts";
-import { attributesOf, type Entry } from "./attributes.ts";
+import { attributesOf, type LaunchEntry } from "./attributes.ts";
 
 /** The value of a constant or definition, stored as `name;parameters;value;is a model value;is symmetric`. */
-interface Assignment extends Entry {
+interface Assignment extends LaunchEntry {
   readonly name: string;
   readonly parameters: string;
   readonly isModelValue: boolean;
@@ -37,8 +37,9 @@ const CHECKED = { INVARIANT: "modelCorrectnessInvariants", PROPERTY: "modelCorre
 
 export function modelOfLaunch(launch: SourceText, root: string): { module: SourceText; config: SourceText } {
   const attributes = attributesOf(launch);
-  const all = (key: string): Entry[] => attributes.get(key)?.filter(({ text }) => text.trim() !== "") ?? [];
-  const start: Entry = { text: root, place: { file: launch.file, line: 1, column: 1 } };
+  const all = (key: string): LaunchEntry[] =>
+    attributes.get(key)?.filter(({ text }) => text.trim() !== "") ?? [];
+  const start: LaunchEntry = { text: root, place: { file: launch.file, line: 1, column: 1 } };
   const [named = start] = all("specName");
   if (named.text !== root)
     throw misconfigured(
@@ -77,7 +78,7 @@ export function modelOfLaunch(launch: SourceText, root: string): { module: Sourc
   return model.sources(launch.file);
 }
 
-function assignmentOf({ text, place }: Entry): Assignment {
+function assignmentOf({ text, place }: LaunchEntry): Assignment {
   const fields = /^([^;]+);([^;]*);(.*?)(?:;([01])(?:;([01]))?)?$/s.exec(text);
   const [, name = "", parameters = "", value = "", isModelValue, isSymmetric] = fields ?? [];
   if (value.trim() === "")
@@ -94,20 +95,20 @@ function assignmentOf({ text, place }: Entry): Assignment {
 
 /** Builds the module and the configuration. Each part keeps the place of its entry in the `.launch` file. */
 class ModelWriter {
-  readonly #module: Entry[] = [];
-  readonly #config: Entry[] = [];
+  readonly #module: LaunchEntry[] = [];
+  readonly #config: LaunchEntry[] = [];
   readonly #counts = new Map<string, number>();
 
-  module({ place }: Entry, text: string): void {
+  module({ place }: LaunchEntry, text: string): void {
     this.#module.push({ text, place });
   }
 
-  config({ place }: Entry, text: string): void {
+  config({ place }: LaunchEntry, text: string): void {
     this.#config.push({ text, place });
   }
 
   /** Adds a definition and returns its name. The body starts on a new line, so that its bullets stay aligned. */
-  define(kind: string, body: Entry, parameters = ""): string {
+  define(kind: string, body: LaunchEntry, parameters = ""): string {
     const count = (this.#counts.get(kind) ?? 0) + 1;
     this.#counts.set(kind, count);
     const name = `model_${kind.toLowerCase()}_${count}`;
@@ -115,12 +116,12 @@ class ModelWriter {
     return name;
   }
 
-  formula(section: string, one: Entry): void {
+  formula(section: string, one: LaunchEntry): void {
     const isName = /^\s*\w*[A-Za-z]\w*\s*$/.test(one.text) && !KEYWORDS.includes(one.text.trim());
     this.config(one, `${section} ${isName ? one.text : this.define(section, one)}`);
   }
 
-  modelValues(further: readonly Entry[], constants: readonly Assignment[]): void {
+  modelValues(further: readonly LaunchEntry[], constants: readonly Assignment[]): void {
     const sets = constants.filter(({ name, text }) => text !== name);
     const declared = new Set<string>();
     for (const set of [...further, ...sets])
@@ -130,7 +131,7 @@ class ModelWriter {
         this.module(set, `CONSTANTS ${name}`);
         this.config(set, `CONSTANT ${name} = ${name}`);
       }
-    const permuted: Entry[] = [];
+    const permuted: LaunchEntry[] = [];
     for (const one of constants) {
       const set = sets.includes(one) ? this.define("constant", one) : null;
       this.config(one, `CONSTANT ${one.name} ${set === null ? `= ${one.name}` : `<- ${set}`}`);
@@ -156,7 +157,7 @@ class ModelWriter {
   }
 
   sources(file: string): { module: SourceText; config: SourceText } {
-    const sourceOf = (parts: readonly Entry[]): SourceText => ({
+    const sourceOf = (parts: readonly LaunchEntry[]): SourceText => ({
       file,
       text: parts.map(({ text }) => text).join("\n"),
       lines: parts.flatMap(({ text, place }) => text.split("\n").map(() => place.line)),

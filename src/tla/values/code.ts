@@ -11,8 +11,8 @@
  */
 import { cached } from "../../base/maps.ts";
 import { fail } from "../errors.ts";
-import { COMPUTED, type Names } from "./names.ts";
-import { Atom, FiniteSet, Mapping, tupleOf, type Value } from "./value.ts";
+import { type AtomTable, COMPUTED } from "./names.ts";
+import { Atom, FiniteSet, Mapping, type TlaValue, tupleOf } from "./value.ts";
 
 /** A placeholder in a code for a value that is stored separately. */
 export const HOLE = new Atom("?", true, -1);
@@ -21,7 +21,7 @@ HOLE.code = "*";
 const LAST_DIGIT = 48;
 const EARLIER_DIGIT = 80;
 
-export function codeOf(value: Value): string {
+export function codeOf(value: TlaValue): string {
   if (typeof value === "number") return value < 0 ? `-${digits(-value)}` : digits(value);
   if (typeof value === "boolean") return value ? '"' : "!";
   value.code ??= composed(value);
@@ -29,7 +29,7 @@ export function codeOf(value: Value): string {
 }
 
 /** Like `codeOf`, for a part of a state. States are decoded and printed by recursion, so their depth is limited. */
-export function storedCodeOf(value: Value, levelsLeft = 1000): string {
+export function storedCodeOf(value: TlaValue, levelsLeft = 1000): string {
   const code = codeOf(value);
   // Each level takes two characters, so only the few values with a long code are entered.
   if (code.length <= 2 * levelsLeft || typeof value !== "object" || value instanceof Atom) return code;
@@ -59,23 +59,23 @@ function composed(value: Atom | FiniteSet | Mapping): string {
   return listed(keys === null ? "(" : listed("&", keys, "|"), values, ")");
 }
 
-function listed(opening: string, values: readonly Value[], closing: string): string {
+function listed(opening: string, values: readonly TlaValue[], closing: string): string {
   let code = opening;
   for (let at = 0; at < values.length; at++) code += codeOf(values[at]);
   return code + closing;
 }
 
-/** Interns a list of field names; see `Names.fieldLists`. */
-export function sharedFields({ fieldLists }: Names, fields: readonly Value[]): readonly Value[] {
+/** Interns a list of field names; see `AtomTable.fieldLists`. */
+export function sharedFields({ fieldLists }: AtomTable, fields: readonly TlaValue[]): readonly TlaValue[] {
   return cached(fieldLists, listed("", fields, ""), () => fields);
 }
 
 /** `share` may replace each decoded collection by an equal one. */
 export function valueOfCode(
   code: string,
-  names: Names,
-  share = (_code: string, value: Value): Value => value,
-): Value {
+  names: AtomTable,
+  share = (_code: string, value: TlaValue): TlaValue => value,
+): TlaValue {
   let at = 0;
   const number = (): number => {
     let sum = 0;
@@ -86,24 +86,24 @@ export function valueOfCode(
     at += length;
     return JSON.parse(code.slice(at - length, at)) as string;
   };
-  const until = (closing: string): Value[] => {
-    const items: Value[] = [];
+  const until = (closing: string): TlaValue[] => {
+    const items: TlaValue[] = [];
     while (code[at] !== closing) items.push(read());
     at++;
     return items;
   };
-  const keys = (): readonly Value[] => {
+  const keys = (): readonly TlaValue[] => {
     const end = code.indexOf("|", at);
     const fields = names.fieldLists.get(code.slice(at, end));
     if (fields !== undefined) at = end + 1;
     return fields ?? until("|");
   };
   /** Caches a collection's code, because a step usually changes few members, and encodes the others again. */
-  const coded = (start: number, value: FiniteSet | Mapping): Value => {
+  const coded = (start: number, value: FiniteSet | Mapping): TlaValue => {
     value.code = code.slice(start, at);
     return start === 0 ? value : share(value.code, value);
   };
-  const read = (): Value => {
+  const read = (): TlaValue => {
     switch (code[at++]) {
       case "{":
         return coded(at - 1, new FiniteSet(until("}")));

@@ -1,14 +1,15 @@
 /** The operators on functions, including tuples, sequences and records. */
 
+import type { SourceLocation } from "../../spec/call-site.ts";
 import { noteOrderRead } from "../../spec/values/order-reads.ts";
-import { fail, type Place } from "../errors.ts";
+import { fail } from "../errors.ts";
 import { codeOf } from "./code.ts";
-import { expected, force, LazyFunction, noting, type Result } from "./lazy.ts";
+import { expected, force, LazyFunction, type LazyValue, noting } from "./lazy.ts";
 import { missed } from "./misses.ts";
 import { compare, isUntyped, search } from "./order.ts";
 import { Interval, isIn, isListable, members } from "./sets.ts";
 import { brief } from "./text.ts";
-import { Atom, FiniteSet, keysOf, Mapping, mappingOf, type Value } from "./value.ts";
+import { Atom, FiniteSet, keysOf, Mapping, mappingOf, type TlaValue } from "./value.ts";
 
 /** Up to this many keys, a linear scan by identity finds a string or model value faster than a binary search. */
 const SCANNED_MAX = 16;
@@ -16,7 +17,7 @@ const SCANNED_MAX = 16;
 const IDENTIFIED_MAX = 256;
 
 /** Returns the index of a key in a function, or a negative number if the key is not in the domain. */
-export function positionOf({ keys, values }: Mapping, key: Value): number {
+export function positionOf({ keys, values }: Mapping, key: TlaValue): number {
   if (keys === null) return typeof key === "number" && key <= values.length ? key - 1 : -1;
   if (key instanceof Mapping && keys.length <= IDENTIFIED_MAX) {
     // A key such as a message usually comes from the function's own domain, and comparing records is slow.
@@ -29,43 +30,43 @@ export function positionOf({ keys, values }: Mapping, key: Value): number {
 }
 
 /** Returns the value of a function for a key; undefined outside its domain. */
-export function lookUp(f: Result, key: Value): Result | undefined {
+export function lookUp(f: LazyValue, key: TlaValue): LazyValue | undefined {
   if (!(f instanceof Mapping)) return f instanceof LazyFunction ? f.at(key) : expected("a function", f);
   const at = positionOf(f, key);
   return at < 0 ? undefined : f.values[at];
 }
 
-export function apply(f: Result, key: Value): Result {
+export function apply(f: LazyValue, key: TlaValue): LazyValue {
   return (
     lookUp(f, key) ??
     outside(key, f instanceof DefinedFunction && !(f instanceof LazyRecord) ? null : force(f))
   );
 }
 
-export function outside(key: Value, f: Value | null): never {
+export function outside(key: TlaValue, f: TlaValue | null): never {
   return fail(`${brief(key)} is not in the domain of ${f === null ? "the function" : brief(f)}`);
 }
 
-export function domain(f: Result): Result {
+export function domain(f: LazyValue): LazyValue {
   if (f instanceof Mapping) return f.keys === null ? new Interval(1, f.values.length) : new FiniteSet(f.keys);
   return f instanceof LazyFunction ? f.domain() : expected("a function", f);
 }
 
-export function asMapping(f: Result): Mapping {
+export function asMapping(f: LazyValue): Mapping {
   return f instanceof Mapping ? f : f instanceof LazyFunction ? f.force() : expected("a function", f);
 }
 
-export function itemsOf(sequence: Result): readonly Value[] {
+export function itemsOf(sequence: LazyValue): readonly TlaValue[] {
   const f = sequence instanceof LazyFunction ? sequence.force() : sequence;
   return f instanceof Mapping && f.keys === null ? f.values : expected("a sequence", f);
 }
 
 /** Returns `[x \in set |-> rule(x)]`. */
-export function functionOn(set: Result, rule: (key: Value) => Result): Result {
+export function functionOn(set: LazyValue, rule: (key: TlaValue) => LazyValue): LazyValue {
   return isListable(set) ? tabulate(set, rule) : new DefinedFunction(set, rule);
 }
 
-export function tabulate(set: Result, rule: (key: Value) => Result): Mapping {
+export function tabulate(set: LazyValue, rule: (key: TlaValue) => LazyValue): Mapping {
   const keys = members(set);
   const values = keys.slice();
   for (let at = 0; at < keys.length; at++) values[at] = force(rule(keys[at]));
@@ -73,7 +74,7 @@ export function tabulate(set: Result, rule: (key: Value) => Result): Mapping {
 }
 
 /** Returns the function with these key-value pairs. The keys must be distinct. Sorts `entries` in place. */
-export function fromEntries(entries: (readonly [Value, Value])[]): Mapping {
+export function fromEntries(entries: (readonly [TlaValue, TlaValue])[]): Mapping {
   entries.sort((a, b) => compare(a[0], b[0]));
   return mappingOf(
     entries.map((entry) => entry[0]),
@@ -81,12 +82,12 @@ export function fromEntries(entries: (readonly [Value, Value])[]): Mapping {
   );
 }
 
-export function entriesOf(f: Mapping): (readonly [Value, Value])[] {
+export function entriesOf(f: Mapping): (readonly [TlaValue, TlaValue])[] {
   return keysOf(f).map((key, at) => [key, f.values[at]]);
 }
 
 export interface Update {
-  readonly place: Place | null;
+  readonly place: SourceLocation | null;
   /** Whether the new value mentions `@`. */
   readonly usesOld: boolean;
 }
@@ -96,12 +97,12 @@ export interface Update {
  * outside the domain, returns `f` unchanged and reports a miss at `place`.
  */
 export function except(
-  f: Result,
-  path: readonly Value[],
-  change: (old: Result) => Result,
+  f: LazyValue,
+  path: readonly TlaValue[],
+  change: (old: LazyValue) => LazyValue,
   update: Update,
   from = 0,
-): Result {
+): LazyValue {
   const { place, usesOld } = update;
   const key = path[from];
   const isLast = from === path.length - 1;
@@ -121,13 +122,13 @@ export function except(
   return f.with(key, except(f.at(key)!, path, change, update, from + 1));
 }
 
-function unchanged(f: Result, place: Place | null): Result {
+function unchanged(f: LazyValue, place: SourceLocation | null): LazyValue {
   if (place !== null) missed(place);
   return f;
 }
 
 /** Returns a function with a key added, replaced or (for undefined) removed. */
-export function put(f: Result, key: Value, value: Value | undefined): Result {
+export function put(f: LazyValue, key: TlaValue, value: TlaValue | undefined): LazyValue {
   const lazy = f instanceof LazyFunction ? f.changed(key, value) : null;
   if (lazy !== null) return lazy;
   const whole = asMapping(f);
@@ -140,7 +141,7 @@ export function put(f: Result, key: Value, value: Value | undefined): Result {
 }
 
 /** Returns `f @@ g`. */
-export function merge(f: Result, g: Result): Result {
+export function merge(f: LazyValue, g: LazyValue): LazyValue {
   const addsToG = f instanceof Mapping && (!(g instanceof Mapping) || g.values.length > f.values.length);
   const added = asMapping(addsToG ? f : g);
   const keys = keysOf(added);
@@ -156,26 +157,26 @@ const MEMOIZED_MAX = 2 ** 18;
 /** A function that computes its values on demand, because it is recursive or its domain may be large. */
 export class DefinedFunction extends LazyFunction {
   readsOrder = false;
-  readonly #domain: Result;
-  readonly #rule: (key: Value) => Result;
-  #known: Map<unknown, Result> | null = null;
+  readonly #domain: LazyValue;
+  readonly #rule: (key: TlaValue) => LazyValue;
+  #known: Map<unknown, LazyValue> | null = null;
   #written: Mapping | null = null;
 
-  constructor(set: Result, rule: (key: Value) => Result) {
+  constructor(set: LazyValue, rule: (key: TlaValue) => LazyValue) {
     super();
     this.#domain = set;
     this.#rule = (key) => noting(this, () => rule(key));
   }
 
-  domain(): Result {
+  domain(): LazyValue {
     return this.#domain;
   }
 
-  hasKey(key: Value): boolean {
+  hasKey(key: TlaValue): boolean {
     return isIn(key, this.#domain);
   }
 
-  at(key: Value): Result | undefined {
+  at(key: TlaValue): LazyValue | undefined {
     if (this.readsOrder) noteOrderRead();
     if (this.#written !== null) return lookUp(this.#written, key);
     const name = typeof key !== "object" || key instanceof Atom ? key : codeOf(key);
@@ -189,7 +190,7 @@ export class DefinedFunction extends LazyFunction {
     return value;
   }
 
-  with(key: Value, value: Result): Result {
+  with(key: TlaValue, value: LazyValue): LazyValue {
     if (isListable(this.#domain)) return put(this.force(), key, force(value));
     return new DefinedFunction(this.#domain, (other) =>
       compare(other, key) === 0 ? value : this.at(other)!,
@@ -207,11 +208,11 @@ export class DefinedFunction extends LazyFunction {
 
 /** A record of variables that are read on demand. For a key outside its domain, it behaves like a Mapping. */
 export class LazyRecord extends DefinedFunction {
-  constructor(keys: readonly Value[], items: readonly Result[]) {
+  constructor(keys: readonly TlaValue[], items: readonly LazyValue[]) {
     super(new FiniteSet(keys), (key) => items[search(keys, key)]);
   }
 
-  override hasKey(key: Value): boolean {
+  override hasKey(key: TlaValue): boolean {
     return key instanceof Atom ? members(this.domain()).includes(key) : super.hasKey(key);
   }
 }

@@ -6,12 +6,12 @@ import { noteOrderRead, takeOrderRead } from "../../spec/values/order-reads.ts";
 import { fail } from "../errors.ts";
 import { compare, isUntyped } from "./order.ts";
 import { brief } from "./text.ts";
-import { Atom, FiniteSet, Mapping, type Value } from "./value.ts";
+import { Atom, FiniteSet, Mapping, type TlaValue } from "./value.ts";
 
-export type Result = Value | LazySet | LazyFunction;
+export type LazyValue = TlaValue | LazySet | LazyFunction;
 
 /** A test of set members that sees only the fields that a bucket of members has in common: the bucket's label. */
-export interface Filter {
+export interface MemberFilter {
   /** Returns the result for all members with this label, or null if it depends on other fields. */
   decide(label: Mapping): boolean | null;
   /** Returns the indexes of the labels for which `decide` may not be false, followed by `labels.length`. */
@@ -19,7 +19,7 @@ export interface Filter {
 }
 
 export abstract class Lazy {
-  abstract force(): Value;
+  abstract force(): TlaValue;
 
   /** Returns whether this value equals `other`, or null if that cannot be decided without forcing both. */
   equals(_other: Lazy): boolean | null {
@@ -37,8 +37,8 @@ export abstract class Lazy {
   }
 
   /** For a proxy with an origin, returns an equal proxy that has not read any part yet. */
-  unread(): Result {
-    return this as Lazy as Result;
+  unread(): LazyValue {
+    return this as Lazy as LazyValue;
   }
 }
 
@@ -55,7 +55,7 @@ export abstract class LazySet extends Lazy {
     this.isLasting = false;
   }
 
-  abstract has(member: Result): boolean;
+  abstract has(member: LazyValue): boolean;
 
   abstract get isListable(): boolean;
 
@@ -68,7 +68,7 @@ export abstract class LazySet extends Lazy {
   }
 
   /** Returns the members in order. A subclass may build them one at a time, on each traversal. */
-  stream(): Iterable<Value> {
+  stream(): Iterable<TlaValue> {
     return this.force().members;
   }
 
@@ -77,17 +77,17 @@ export abstract class LazySet extends Lazy {
   }
 
   /** Returns a subset that may omit members that fail the filter. */
-  sifted(_filter: Filter): Result {
+  sifted(_filter: MemberFilter): LazyValue {
     return this;
   }
 
   /** Returns `{x \in this : test(x)}`, or null if that requires listing the set. The filter must agree with `test`. */
-  selected(_filter: Filter, _test: (member: Value) => boolean): Result | null {
+  selected(_filter: MemberFilter, _test: (member: TlaValue) => boolean): LazyValue | null {
     return null;
   }
 
   /** Returns the set with `members` added or removed, or null if that requires listing the set. */
-  changed(_members: FiniteSet, _areAdded: boolean): Result | null {
+  changed(_members: FiniteSet, _areAdded: boolean): LazyValue | null {
     return null;
   }
 }
@@ -95,7 +95,7 @@ export abstract class LazySet extends Lazy {
 export abstract class LazyFunction extends Lazy {
   abstract override force(): Mapping;
 
-  abstract domain(): Result;
+  abstract domain(): LazyValue;
 
   /** Whether all its values are known to be integers above 0. */
   get isBag(): boolean {
@@ -103,15 +103,15 @@ export abstract class LazyFunction extends Lazy {
   }
 
   /** Returns undefined outside the domain. */
-  abstract at(key: Value): Result | undefined;
+  abstract at(key: TlaValue): LazyValue | undefined;
 
-  abstract hasKey(key: Value): boolean;
+  abstract hasKey(key: TlaValue): boolean;
 
   /** Returns the function with another value for a key of its domain. */
-  abstract with(key: Value, value: Result): Result;
+  abstract with(key: TlaValue, value: LazyValue): LazyValue;
 
   /** Returns the function with a key added, replaced or (for undefined) removed; null if that requires forcing it. */
-  changed(_key: Value, _value: Value | undefined): Result | null {
+  changed(_key: TlaValue, _value: TlaValue | undefined): LazyValue | null {
     return null;
   }
 }
@@ -130,11 +130,11 @@ export function noting<T>(cache: { readsOrder: boolean }, compute: () => T): T {
   }
 }
 
-export function force(result: Result): Value {
+export function force(result: LazyValue): TlaValue {
   return result instanceof Lazy ? result.force() : result;
 }
 
-export function equals(a: Result, b: Result): boolean {
+export function equals(a: LazyValue, b: LazyValue): boolean {
   if (a === b) return true;
   if (typeof b === "number" ? typeof a === "number" : b instanceof Atom && (b.isLike(a) || isUntyped(b)))
     return false;
@@ -144,24 +144,24 @@ export function equals(a: Result, b: Result): boolean {
   return a.equals(b) ?? compare(a.force(), b.force()) === 0;
 }
 
-export function isSet(result: Result): result is FiniteSet | LazySet {
+export function isSet(result: LazyValue): result is FiniteSet | LazySet {
   return result instanceof FiniteSet || result instanceof LazySet;
 }
 
-export function isFunction(result: Result): result is Mapping | LazyFunction {
+export function isFunction(result: LazyValue): result is Mapping | LazyFunction {
   return result instanceof Mapping || result instanceof LazyFunction;
 }
 
 /** Fails because a value is not of the kind that an operator needs. */
-export function expected(kind: string, found: Result): never {
+export function expected(kind: string, found: LazyValue): never {
   const text = found instanceof LazySet && !found.isListable ? "an infinite set" : brief(force(found));
   return fail(`expected ${kind}, found ${text}`);
 }
 
-export function truth(result: Result): boolean {
+export function truth(result: LazyValue): boolean {
   return typeof result === "boolean" ? result : expected("TRUE or FALSE", result);
 }
 
-export function integer(result: Result): number {
+export function integer(result: LazyValue): number {
   return typeof result === "number" ? result : expected("an integer", result);
 }

@@ -2,19 +2,23 @@
  * Collects *misses*, which are legal but often mistakes. A miss is an EXCEPT with a key outside the function's domain,
  * or an UNCHANGED of a variable that the step has changed.
  */
-import type { Place } from "../errors.ts";
+import type { SourceLocation } from "../../spec/call-site.ts";
 
-let misses: Place[] | null = null;
+let misses: SourceLocation[] | null = null;
 
 /** Counts the misses in this thread, including those that are not collected. */
 export let missCount = 0;
 
-export function missed(place: Place): void {
+export function missed(place: SourceLocation): void {
   missCount++;
   if (misses?.includes(place) === false) misses.push(place);
 }
 
-export function collectingMisses<Given, T>(into: Place[], run: (given: Given) => T, given: Given): T {
+export function collectingMisses<Given, T>(
+  into: SourceLocation[],
+  run: (given: Given) => T,
+  given: Given,
+): T {
   const outer = misses;
   misses = into;
   try {
@@ -29,11 +33,11 @@ export function collectingMisses<Given, T>(into: Place[], run: (given: Given) =>
  * thread evaluates those formulas only once, possibly before the listener is set.
  */
 export class LastingMisses {
-  readonly #places = new Set<Place>();
-  #listener: ((place: Place) => void) | null = null;
+  readonly #places = new Set<SourceLocation>();
+  #listener: ((place: SourceLocation) => void) | null = null;
 
   watch<T>(run: () => T): T {
-    const places: Place[] = [];
+    const places: SourceLocation[] = [];
     const result = collectingMisses(places, run, undefined);
     for (const place of places) {
       this.#places.add(place);
@@ -42,7 +46,7 @@ export class LastingMisses {
     return result;
   }
 
-  forwardTo(next: (place: Place) => void): void {
+  forwardTo(next: (place: SourceLocation) => void): void {
     this.#listener = next;
     for (const place of this.#places) next(place);
   }

@@ -3,7 +3,7 @@
  * picks the first in that order. Here, computed strings come after all others, ordered by length and text.
  * open-order.ts refuses results that depend on the order of computed strings.
  */
-import { Atom, type Value } from "./value.ts";
+import { Atom, type TlaValue } from "./value.ts";
 
 /** The rank, in TLC's order, given to every string that is computed rather than written in the spec. */
 export const COMPUTED = 2 ** 29;
@@ -16,11 +16,11 @@ export function isUnplaced(text: string): boolean {
   return OF_SANY.test(text);
 }
 
-export class Names {
+export class AtomTable {
   /** Whether this thread has created a string whose rank in TLC's order is unknown. */
   hasOpenOrder = false;
   /** The field names of the records in the spec, by their codes. Records share these lists, which speeds up comparing. */
-  readonly fieldLists = new Map<string, readonly Value[]>();
+  readonly fieldLists = new Map<string, readonly TlaValue[]>();
   readonly #texts: readonly string[];
   readonly #ranks = new Map<string, number>();
   readonly #strings = new Map<string, Atom>();

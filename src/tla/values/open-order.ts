@@ -4,17 +4,17 @@
  */
 
 import { BeyondLimits } from "../errors.ts";
-import type { Result } from "./lazy.ts";
-import { COMPUTED, type Names } from "./names.ts";
+import type { LazyValue } from "./lazy.ts";
+import { type AtomTable, COMPUTED } from "./names.ts";
 import { areSame, compare, same } from "./order.ts";
 import { asSet, members, UNSORTED } from "./sets.ts";
 import { brief } from "./text.ts";
-import { Atom, FiniteSet, keysOf, Mapping, tupleOf, type Value } from "./value.ts";
+import { Atom, FiniteSet, keysOf, Mapping, type TlaValue, tupleOf } from "./value.ts";
 
 type Pair = readonly [Atom, Atom];
 
 /** Returns two strings that may decide the order of `a` and `b`, but whose own order in TLC is unknown. Else null. */
-function openBetween(a: Value, b: Value): Pair | null {
+function openBetween(a: TlaValue, b: TlaValue): Pair | null {
   if (a instanceof Atom && b instanceof Atom)
     return ((a.rank === COMPUTED && b.rank === COMPUTED) || a.isUnplaced || b.isUnplaced) &&
       a.isModelValue === b.isModelValue
@@ -28,12 +28,12 @@ function openBetween(a: Value, b: Value): Pair | null {
   return openWithin(differing) ?? openAtDifference(a.values, b.values);
 }
 
-function openAtDifference(some: readonly Value[], others: readonly Value[]): Pair | null {
+function openAtDifference(some: readonly TlaValue[], others: readonly TlaValue[]): Pair | null {
   const at = some.findIndex((one, n) => !same(one, others[n]));
   return openBetween(some[at], others[at]);
 }
 
-function openWithin(sorted: readonly Value[]): Pair | null {
+function openWithin(sorted: readonly TlaValue[]): Pair | null {
   let pair: Pair | null = null;
   for (let at = 1; pair === null && at < sorted.length; at++) pair = openBetween(sorted[at - 1], sorted[at]);
   return pair;
@@ -49,12 +49,12 @@ function refuseOrder(construct: string, [a, b]: Pair): never {
   );
 }
 
-function isKSubset(set: Result): boolean {
+function isKSubset(set: LazyValue): boolean {
   return UNSORTED.kinds.get(asSet(set)) === "kSubset";
 }
 
 /** Whether TLC lists `later` before `earlier` in a kSubset. There TLC compares subsets by their last elements first. */
-function areExchanged(earlier: Value, later: Value): boolean {
+function areExchanged(earlier: TlaValue, later: TlaValue): boolean {
   return compare(tupleOf(members(earlier).toReversed()), tupleOf(members(later).toReversed())) > 0;
 }
 
@@ -65,7 +65,12 @@ function refuseKSubset(construct: string): never {
 }
 
 /** Refuses a set whose members TLC may list in a different order, unless `isHarmless()` returns true. */
-export function expectOrder(construct: string, names: Names, set: Result, isHarmless = () => false): void {
+export function expectOrder(
+  construct: string,
+  names: AtomTable,
+  set: LazyValue,
+  isHarmless = () => false,
+): void {
   const all = members(set);
   const pair = names.hasOpenOrder ? openWithin(all) : null;
   const isOpen =
@@ -76,16 +81,16 @@ export function expectOrder(construct: string, names: Names, set: Result, isHarm
 }
 
 /** Whether TLC may order the members of `set` differently, so that a choice from it needs `expectFirst`. */
-export function mayBeOpen(names: Names, set: Result): boolean {
+export function mayBeOpen(names: AtomTable, set: LazyValue): boolean {
   return names.hasOpenOrder || isKSubset(set);
 }
 
 /** Refuses to choose the member at `first` if another member also `fits` and may come earlier in TLC's order. */
 export function expectFirst(
   construct: string,
-  set: Result,
+  set: LazyValue,
   first: number,
-  fits: (member: Value) => boolean,
+  fits: (member: TlaValue) => boolean,
 ): void {
   const all = members(set);
   const isOfSubsets = isKSubset(set);

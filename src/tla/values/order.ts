@@ -5,10 +5,10 @@
 import { Scoped } from "../../spec/scoped.ts";
 import { fail } from "../errors.ts";
 import { brief, textOf } from "./text.ts";
-import { Atom, FiniteSet, isModelValue, keysOf, Mapping, type Value } from "./value.ts";
+import { Atom, FiniteSet, isModelValue, keysOf, Mapping, type TlaValue } from "./value.ts";
 
 /** Returns a negative number if `a` comes first, 0 if the values are equal. Smaller sets and functions come first. */
-export function compare(a: Value, b: Value): number {
+export function compare(a: TlaValue, b: TlaValue): number {
   if (a === b) return 0;
   if (typeof a === "number") {
     if (typeof b === "number") return a - b;
@@ -32,7 +32,7 @@ function compareAtoms(a: Atom, b: Atom): number {
   return a.rank - b.rank || a.text.length - b.text.length || (a.text < b.text ? -1 : 1);
 }
 
-function compareAll(some: readonly Value[], others: readonly Value[]): number {
+function compareAll(some: readonly TlaValue[], others: readonly TlaValue[]): number {
   for (let at = 0; at < some.length; at++) {
     if (some[at] === others[at]) continue;
     const order = compare(some[at], others[at]);
@@ -48,7 +48,7 @@ export function tolerantly<T>(run: () => T): T {
   return isTolerant.during(true, run);
 }
 
-function compareUnlike(a: Value, b: Value): number {
+function compareUnlike(a: TlaValue, b: TlaValue): number {
   if (!isUntyped(a) && !isUntyped(b))
     return isTolerant.value
       ? textOf(a) < textOf(b)
@@ -64,7 +64,7 @@ export function isUntyped(value: unknown): boolean {
 }
 
 /** Whether two values are equal. Returns false for incomparable values instead of throwing. */
-export function same(a: Value, b: Value): boolean {
+export function same(a: TlaValue, b: TlaValue): boolean {
   if (a === b) return true;
   if (a instanceof FiniteSet) return b instanceof FiniteSet && areSame(a.members, b.members);
   return (
@@ -72,7 +72,7 @@ export function same(a: Value, b: Value): boolean {
   );
 }
 
-export function areSame(some: readonly Value[] | null, others: readonly Value[] | null): boolean {
+export function areSame(some: readonly TlaValue[] | null, others: readonly TlaValue[] | null): boolean {
   if (some === others) return true;
   if (some === null || others === null || some.length !== others.length) return false;
   for (let at = 0; at < some.length; at++)
@@ -84,7 +84,7 @@ export function areSame(some: readonly Value[] | null, others: readonly Value[] 
 const SCANNED_MAX = 32;
 
 /** Returns the index of a value in a sorted list. If it is absent, returns `~i`, where i is the insertion point. */
-export function search(sorted: readonly Value[], value: Value): number {
+export function search(sorted: readonly TlaValue[], value: TlaValue): number {
   if (value instanceof Mapping && sorted.length <= SCANNED_MAX) {
     const at = sorted.indexOf(value);
     if (at >= 0) return at;
@@ -104,7 +104,7 @@ export function search(sorted: readonly Value[], value: Value): number {
 const SHORT = 12;
 
 /** Returns the set of `values`. Takes ownership of the array. */
-export function setOf(values: Value[]): FiniteSet {
+export function setOf(values: TlaValue[]): FiniteSet {
   if (values.length > SHORT) values.sort(compare);
   let count = 0;
   for (const value of values) {

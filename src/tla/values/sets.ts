@@ -4,9 +4,9 @@ import { specScope } from "../../base/spec-scope.ts";
 import { Scoped } from "../../spec/scoped.ts";
 import { noteOrderRead } from "../../spec/values/order-reads.ts";
 import { BeyondLimits, InfiniteSet, NoValue } from "../errors.ts";
-import { expected, force, isSet, LazySet, noting, type Result } from "./lazy.ts";
+import { expected, force, isSet, LazySet, type LazyValue, noting } from "./lazy.ts";
 import { compare, isUntyped, search, setOf } from "./order.ts";
-import { Atom, FiniteSet, type Value } from "./value.ts";
+import { Atom, FiniteSet, type TlaValue } from "./value.ts";
 import { addWork } from "./work.ts";
 
 /** The most members that a set may have to be listed. Listing a larger set would exhaust a thread's memory. */
@@ -28,17 +28,17 @@ export function expectListable(count: number): void {
 
 /** A set that is defined by a membership test and, if it is finite, a function that lists it. */
 export class DescribedSet extends LazySet {
-  declare readonly test: (member: Result) => boolean;
+  declare readonly test: (member: LazyValue) => boolean;
   /** A function that lists the set, or the name of the set if it cannot be listed. */
   declare readonly listing: (() => FiniteSet) | string;
 
-  constructor(test: (member: Result) => boolean, listing: (() => FiniteSet) | string) {
+  constructor(test: (member: LazyValue) => boolean, listing: (() => FiniteSet) | string) {
     super();
     this.test = test;
     this.listing = listing;
   }
 
-  has(member: Result): boolean {
+  has(member: LazyValue): boolean {
     return this.test(member);
   }
 
@@ -65,7 +65,7 @@ export class Interval extends LazySet {
     this.high = high;
   }
 
-  has(member: Result): boolean {
+  has(member: LazyValue): boolean {
     if (typeof member === "number") return this.low <= member && member <= this.high;
     return this.low <= this.high && noMember("an integer", member);
   }
@@ -80,22 +80,22 @@ export class Interval extends LazySet {
 
   protected list(): FiniteSet {
     expectListable(this.size);
-    const all: Value[] = [];
+    const all: TlaValue[] = [];
     for (let member = this.low; member <= this.high; member++) all.push(member);
     return new FiniteSet(all);
   }
 }
 
 /** Handles `found \in S` if S holds values of another type. Returns false for an untyped model value; else throws. */
-export function noMember(kind: string, found: Result): false {
+export function noMember(kind: string, found: LazyValue): false {
   return isUntyped(found) ? false : expected(kind, found);
 }
 
-export function asSet(set: Result): FiniteSet | LazySet {
+export function asSet(set: LazyValue): FiniteSet | LazySet {
   return isSet(set) ? set : expected("a set", set);
 }
 
-export function members(set: Result): readonly Value[] {
+export function members(set: LazyValue): readonly TlaValue[] {
   const listed =
     set instanceof FiniteSet ? set : set instanceof LazySet ? set.force() : expected("a set", set);
   addWork(listed.members.length);
@@ -103,11 +103,11 @@ export function members(set: Result): readonly Value[] {
 }
 
 /** Like `members`, but a large set of subsets or functions is not held in memory. */
-export function streamed(set: Result): Iterable<Value> {
+export function streamed(set: LazyValue): Iterable<TlaValue> {
   return set instanceof LazySet ? set.stream() : members(set);
 }
 
-export function isIn(member: Result, set: Result): boolean {
+export function isIn(member: LazyValue, set: LazyValue): boolean {
   if (set instanceof FiniteSet) return isAmong(member, set.members);
   return set instanceof LazySet ? set.has(member) : expected("a set", set);
 }
@@ -115,7 +115,7 @@ export function isIn(member: Result, set: Result): boolean {
 /** Up to this length, a list of strings or model values is scanned linearly by identity. */
 const SCANNED_MAX = 16;
 
-function isAmong(member: Result, sorted: readonly Value[]): boolean {
+function isAmong(member: LazyValue, sorted: readonly TlaValue[]): boolean {
   const { length } = sorted;
   if (!(member instanceof Atom) || length === 0 || length > SCANNED_MAX)
     return search(sorted, force(member)) >= 0;
@@ -124,22 +124,22 @@ function isAmong(member: Result, sorted: readonly Value[]): boolean {
   return !member.isLike(sorted[length - 1]) && search(sorted, member) >= 0;
 }
 
-export function sizeOf(set: Result): number {
+export function sizeOf(set: LazyValue): number {
   return set instanceof FiniteSet ? set.members.length : (asSet(set) as LazySet).size;
 }
 
-export function isListable(set: Result): boolean {
+export function isListable(set: LazyValue): boolean {
   return !(set instanceof LazySet) || set.isListable;
 }
 
 /** Intervals up to this size are listed eagerly. */
 const SMALL = 1024;
 
-function isSmall(set: Result): boolean {
+function isSmall(set: LazyValue): boolean {
   return set instanceof FiniteSet || (set instanceof Interval && set.size <= SMALL);
 }
 
-export function isSubset(some: Result, all: Result): boolean {
+export function isSubset(some: LazyValue, all: LazyValue): boolean {
   if (some instanceof Interval && all instanceof Interval)
     return some.size === 0 || (all.has(some.low) && all.has(some.high));
   if (!(all instanceof LazySet) || all.isView) return members(some).every((member) => isIn(member, all));
@@ -157,13 +157,13 @@ export function isSubset(some: Result, all: Result): boolean {
   return true;
 }
 
-export function union(a: Result, b: Result): Result {
+export function union(a: LazyValue, b: LazyValue): LazyValue {
   if (isSmall(a) && isSmall(b)) return merged(members(a), members(b));
   return changed(a, b, true) ?? changed(b, a, true) ?? unionOf([a, b], (member) => isInEither(member, a, b));
 }
 
 /** Tests `member \in a \cup b`. As in TLC, an error from `a` is ignored if `b` is explicit and contains `member`. */
-function isInEither(member: Result, a: Result, b: Result): boolean {
+function isInEither(member: LazyValue, a: LazyValue, b: LazyValue): boolean {
   try {
     if (isIn(member, a)) return true;
   } catch (error) {
@@ -174,16 +174,16 @@ function isInEither(member: Result, a: Result, b: Result): boolean {
   return isIn(member, b);
 }
 
-function changed(set: Result, some: Result, areAdded: boolean): Result | null {
+function changed(set: LazyValue, some: LazyValue, areAdded: boolean): LazyValue | null {
   return set instanceof LazySet && some instanceof FiniteSet ? set.changed(some, areAdded) : null;
 }
 
-function merged(a: readonly Value[], b: readonly Value[]): FiniteSet {
+function merged(a: readonly TlaValue[], b: readonly TlaValue[]): FiniteSet {
   if (b.length === 1) {
     const at = search(a, b[0]);
     return new FiniteSet(at >= 0 ? a : a.toSpliced(~at, 0, b[0]));
   }
-  const all: Value[] = [];
+  const all: TlaValue[] = [];
   let atA = 0;
   let atB = 0;
   while (atA < a.length && atB < b.length) {
@@ -201,17 +201,17 @@ type Unsorted = "union" | "kSubset";
 /** The sets that TLC may iterate in a different order than dscheck. The order of a "union" matters only to folds. */
 export const UNSORTED = specScope.object(() => ({ kinds: new WeakMap<FiniteSet | LazySet, Unsorted>() }));
 
-export function unsorted(set: FiniteSet | LazySet, kind: Unsorted | undefined): Result {
+export function unsorted(set: FiniteSet | LazySet, kind: Unsorted | undefined): LazyValue {
   if (kind !== undefined) UNSORTED.kinds.set(set, kind);
   return set;
 }
 
 export function unionOf(
-  sets: readonly Result[],
-  has = (member: Result) => sets.some((set) => isIn(member, set)),
-): Result {
+  sets: readonly LazyValue[],
+  has = (member: LazyValue) => sets.some((set) => isIn(member, set)),
+): LazyValue {
   const list = (): FiniteSet => {
-    const all: Value[] = [];
+    const all: TlaValue[] = [];
     for (const set of sets) for (const member of members(set)) all.push(member);
     return setOf(all);
   };
@@ -222,18 +222,18 @@ export function unionOf(
   return isLazy ? unsorted(whole, "union") : whole;
 }
 
-export function intersection(a: Result, b: Result): Result {
+export function intersection(a: LazyValue, b: LazyValue): LazyValue {
   const [listed, asked] = isSmall(a) || (!isSmall(b) && isListable(a)) ? [a, asSet(b)] : [b, asSet(a)];
   return filter(listed, (member) => isIn(member, asked));
 }
 
-export function difference(a: Result, b: Result): Result {
+export function difference(a: LazyValue, b: LazyValue): LazyValue {
   const gone = a instanceof LazySet && a.isView && b instanceof LazySet && b.isView ? b.force() : asSet(b);
   return changed(a, gone, false) ?? filter(a, (member) => !isIn(member, b));
 }
 
-function passing(all: Iterable<Value>, test: (member: Value) => boolean): Value[] {
-  const some: Value[] = [];
+function passing(all: Iterable<TlaValue>, test: (member: TlaValue) => boolean): TlaValue[] {
+  const some: TlaValue[] = [];
   for (const member of all) {
     addWork(1);
     if (test(member)) some.push(member);
@@ -241,7 +241,7 @@ function passing(all: Iterable<Value>, test: (member: Value) => boolean): Value[
   return some;
 }
 
-export function filter(set: Result, test: (member: Value) => boolean): Result {
+export function filter(set: LazyValue, test: (member: TlaValue) => boolean): LazyValue {
   const some =
     isSmall(set) || (set instanceof LazySet && set.isView)
       ? new FiniteSet(members(set).filter(test))

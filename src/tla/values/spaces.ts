@@ -2,7 +2,7 @@
 import { cached } from "../../base/maps.ts";
 import { specScope } from "../../base/spec-scope.ts";
 import { apply, asMapping, domain } from "./functions.ts";
-import { equals, isFunction, isSet, LazySet, noting, type Result } from "./lazy.ts";
+import { equals, isFunction, isSet, LazySet, type LazyValue, noting } from "./lazy.ts";
 import { areSame } from "./order.ts";
 import {
   asSet,
@@ -15,7 +15,7 @@ import {
   noMember,
   sizeOf,
 } from "./sets.ts";
-import { EMPTY_TUPLE, FiniteSet, isString, Mapping, mappingOf, type Value } from "./value.ts";
+import { EMPTY_TUPLE, FiniteSet, isString, Mapping, mappingOf, type TlaValue } from "./value.ts";
 
 export const STRINGS = specScope.object(
   () => new DescribedSet((member) => isString(member) || noMember("a string", member), "STRING"),
@@ -28,37 +28,37 @@ const LISTED_CONSTANT_MAX = 2 ** 16;
 /** A set whose members are generated in order. */
 abstract class Space extends LazySet {
   /** Lists the operands, which may fail, and returns a function that generates the members. */
-  protected abstract generator(): () => Iterator<Value>;
+  protected abstract generator(): () => Iterator<TlaValue>;
 
   protected list(): FiniteSet {
     return new FiniteSet([...this.#generated()]);
   }
 
-  override stream(): Iterable<Value> {
+  override stream(): Iterable<TlaValue> {
     if (this.written !== null || this.size <= (this.isLasting ? LISTED_CONSTANT_MAX : LISTED_MAX))
       return super.stream();
     return noting(this, () => this.#generated());
   }
 
-  #generated(): Iterable<Value> {
+  #generated(): Iterable<TlaValue> {
     expectListable(this.size);
     return { [Symbol.iterator]: this.generator() };
   }
 }
 
 /** Caches a few small power sets, because a spec often lists the quorums of the same configuration. */
-const powerSets = specScope.collection(new Map<readonly Value[], FiniteSet>());
+const powerSets = specScope.collection(new Map<readonly TlaValue[], FiniteSet>());
 const POWER_SETS_MAX = 64;
 
 export class PowerSet extends Space {
-  declare readonly base: Result;
+  declare readonly base: LazyValue;
 
-  constructor(base: Result) {
+  constructor(base: LazyValue) {
     super();
     this.base = asSet(base);
   }
 
-  has(member: Result): boolean {
+  has(member: LazyValue): boolean {
     return isSet(member) ? isSubset(member, this.base) : noMember("a set", member);
   }
 
@@ -75,14 +75,14 @@ export class PowerSet extends Space {
     return this.size > LISTED_MAX ? super.list() : cached(powerSets, members(this.base), () => super.list());
   }
 
-  protected generator(): () => Iterator<Value> {
+  protected generator(): () => Iterator<TlaValue> {
     const all = members(this.base);
     return () => subsetsOf(all, 0, all.length);
   }
 }
 
 /** Yields the subsets of `all` that have from `sizeMin` to `sizeMax` members, in sorted order. */
-export function* subsetsOf(all: readonly Value[], sizeMin: number, sizeMax: number): Generator<Value> {
+export function* subsetsOf(all: readonly TlaValue[], sizeMin: number, sizeMax: number): Generator<TlaValue> {
   for (let size = Math.max(0, sizeMin); size <= Math.min(sizeMax, all.length); size++) {
     const chosen: number[] = [];
     for (let at = 0; at < size; at++) chosen.push(at);
@@ -97,16 +97,16 @@ export function* subsetsOf(all: readonly Value[], sizeMin: number, sizeMax: numb
 /** The set of functions that map each key to a member of that key's set. */
 export class Product extends Space {
   /** Sorted. Null if the domain is 1..n. */
-  declare readonly keys: readonly Value[] | null;
-  declare readonly sets: readonly Result[];
+  declare readonly keys: readonly TlaValue[] | null;
+  declare readonly sets: readonly LazyValue[];
 
-  constructor(keys: readonly Value[] | null, sets: readonly Result[]) {
+  constructor(keys: readonly TlaValue[] | null, sets: readonly LazyValue[]) {
     super();
     this.keys = keys;
     this.sets = sets;
   }
 
-  has(member: Result): boolean {
+  has(member: LazyValue): boolean {
     if (!isFunction(member)) return noMember("a function", member);
     const { keys, values } = asMapping(member);
     const { sets } = this;
@@ -123,16 +123,16 @@ export class Product extends Space {
     return this.sets.reduce<number>((count, set) => count * sizeOf(set), 1);
   }
 
-  protected generator(): () => Iterator<Value> {
+  protected generator(): () => Iterator<TlaValue> {
     const choices = this.sets.map(members);
     return () => functionsOf(this.keys, choices);
   }
 }
 
 function* functionsOf(
-  keys: readonly Value[] | null,
-  choices: readonly (readonly Value[])[],
-): Generator<Value> {
+  keys: readonly TlaValue[] | null,
+  choices: readonly (readonly TlaValue[])[],
+): Generator<TlaValue> {
   const chosen = choices.map(() => 0);
   for (let last = choices.some(({ length }) => length === 0) ? -1 : 0; last >= 0;) {
     yield new Mapping(
@@ -143,7 +143,7 @@ function* functionsOf(
   }
 }
 
-export function functionsFrom(from: Result, to: Result): Result {
+export function functionsFrom(from: LazyValue, to: LazyValue): LazyValue {
   asSet(to);
   if (isListable(from)) {
     const keys = members(from);
@@ -161,8 +161,8 @@ export function functionsFrom(from: Result, to: Result): Result {
   );
 }
 
-export function sequencesOf(set: Result): Result {
-  const has = (member: Result): boolean => {
+export function sequencesOf(set: LazyValue): LazyValue {
+  const has = (member: LazyValue): boolean => {
     if (!isFunction(member)) return noMember("a sequence", member);
     const { keys, values } = asMapping(member);
     return keys === null ? values.every((item) => isIn(item, set)) : noMember("a sequence", member);
@@ -172,7 +172,7 @@ export function sequencesOf(set: Result): Result {
 }
 
 /** Returns all permutations of `values`. The result is sorted if `values` is. */
-export function ordersOf(values: readonly Value[]): Value[][] {
+export function ordersOf(values: readonly TlaValue[]): TlaValue[][] {
   if (values.length === 0) return [[]];
   expectListable(values.reduce<number>((count, _, at) => count * (at + 1), 1));
   return values.flatMap((first, at) => ordersOf(values.toSpliced(at, 1)).map((rest) => [first, ...rest]));

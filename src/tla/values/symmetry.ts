@@ -1,9 +1,11 @@
 /** The sets of model values that SYMMETRY makes interchangeable. */
-import { misconfigured, type Place } from "../errors.ts";
+
+import type { SourceLocation } from "../../spec/call-site.ts";
+import { misconfigured } from "../errors.ts";
 import { entriesOf, fromEntries } from "./functions.ts";
 import { areSame, compare, same, setOf } from "./order.ts";
 import { brief, textOf } from "./text.ts";
-import { Atom, FiniteSet, hasSymmetric, isModelValue, keysOf, Mapping, type Value } from "./value.ts";
+import { Atom, FiniteSet, hasSymmetric, isModelValue, keysOf, Mapping, type TlaValue } from "./value.ts";
 
 type Permutation = ReadonlyMap<Atom, Atom>;
 
@@ -19,7 +21,7 @@ export class Symmetry {
    * Builds the symmetry, and marks its model values as symmetric. Returns null unless the permutations in `given`
    * generate every permutation of each set of model values.
    */
-  static of(given: Value, place: Place): Symmetry | null {
+  static of(given: TlaValue, place: SourceLocation): Symmetry | null {
     const permutations = (given instanceof FiniteSet ? given.members : [false]).map((one) => {
       const isPermutation =
         one instanceof Mapping &&
@@ -44,23 +46,23 @@ export class Symmetry {
   }
 
   /** Returns the images of a value under each adjacent transposition; none if it contains no symmetric model value. */
-  neighbours(value: Value): Value[] {
+  neighbours(value: TlaValue): TlaValue[] {
     return hasSymmetric(value) ? this.#swaps.map((swap) => renamed(value, swap)) : [];
   }
 
   /** Whether permuting the symmetric model values in any of `values` always gives another one of `values`. */
-  preservesAll(values: readonly Value[]): boolean {
+  preservesAll(values: readonly TlaValue[]): boolean {
     const texts = new Set(values.map(textOf));
     return values.every((value) => this.neighbours(value).every((other) => texts.has(textOf(other))));
   }
 
-  preserves(value: Value): boolean {
+  preserves(value: TlaValue): boolean {
     return this.neighbours(value).every((other) => same(other, value));
   }
 }
 
 /** Whether the permutation `by` turns `value` into `image`. Most functions are compared without being rebuilt. */
-export function isImage(value: Value, by: Permutation, image: Value): boolean {
+export function isImage(value: TlaValue, by: Permutation, image: TlaValue): boolean {
   if (!(value instanceof Mapping)) return same(hasSymmetric(value) ? renamed(value, by) : value, image);
   if (!(image instanceof Mapping) || value.values.length !== image.values.length) return false;
   const { keys, values } = value;
@@ -73,7 +75,7 @@ export function isImage(value: Value, by: Permutation, image: Value): boolean {
   });
 }
 
-function renamed(value: Value, by: Permutation): Value {
+function renamed(value: TlaValue, by: Permutation): TlaValue {
   if (typeof value !== "object") return value;
   if (value instanceof Atom) return by.get(value) ?? value;
   if (value instanceof FiniteSet) return setOf(value.members.map((member) => renamed(member, by)));

@@ -4,7 +4,7 @@
  */
 import { specScope } from "../../base/spec-scope.ts";
 
-export type Value = boolean | number | Atom | FiniteSet | Mapping;
+export type TlaValue = boolean | number | Atom | FiniteSet | Mapping;
 
 /** A string or a model value. Atoms are interned (names.ts), so `===` compares them. */
 export class Atom {
@@ -50,7 +50,7 @@ function hashOfText(text: string, seed: number): number {
 
 export class FiniteSet {
   /** Sorted, without duplicates. */
-  declare readonly members: readonly Value[];
+  declare readonly members: readonly TlaValue[];
   /** Caches `codeOf`. */
   declare code: string | undefined;
   /** Caches the value's encoding; see split/encoder.ts. */
@@ -60,7 +60,7 @@ export class FiniteSet {
   /** Caches a result of `isSubset`: a constant set that has this value as a member, or null. */
   declare within: object | null;
 
-  constructor(members: readonly Value[]) {
+  constructor(members: readonly TlaValue[]) {
     this.members = members;
     this.code = undefined;
     this.encoded = undefined;
@@ -72,8 +72,8 @@ export class FiniteSet {
 /** A function with a finite domain. */
 export class Mapping {
   /** Sorted. Null exactly if the function is a sequence: its domain is 1..n with n >= 0. */
-  declare readonly keys: readonly Value[] | null;
-  declare readonly values: readonly Value[];
+  declare readonly keys: readonly TlaValue[] | null;
+  declare readonly values: readonly TlaValue[];
   /** Caches `codeOf`. */
   declare code: string | undefined;
   /** Caches the value's encoding; see split/encoder.ts. */
@@ -83,7 +83,7 @@ export class Mapping {
   /** Caches a result of `isSubset`: a constant set that has this value as a member, or null. */
   declare within: object | null;
 
-  constructor(keys: readonly Value[] | null, values: readonly Value[]) {
+  constructor(keys: readonly TlaValue[] | null, values: readonly TlaValue[]) {
     this.keys = keys;
     this.values = values;
     this.code = undefined;
@@ -97,17 +97,17 @@ export class Mapping {
 export const EMPTY_SET = specScope.object(() => new FiniteSet([]));
 export const EMPTY_TUPLE = specScope.object(() => new Mapping(null, []));
 
-export function tupleOf(values: readonly Value[]): Mapping {
+export function tupleOf(values: readonly TlaValue[]): Mapping {
   return new Mapping(null, values);
 }
 
 /** Returns the function with these keys and values. The keys must be sorted. */
-export function mappingOf(keys: readonly Value[], values: readonly Value[]): Mapping {
+export function mappingOf(keys: readonly TlaValue[], values: readonly TlaValue[]): Mapping {
   const count = keys.length;
   return new Mapping(count === 0 || (keys[0] === 1 && keys[count - 1] === count) ? null : keys, values);
 }
 
-export function keysOf({ keys, values }: Mapping): readonly Value[] {
+export function keysOf({ keys, values }: Mapping): readonly TlaValue[] {
   return keys ?? values.map((_, at) => at + 1);
 }
 
@@ -120,7 +120,7 @@ export function isModelValue(value: unknown): value is Atom & { readonly isModel
 }
 
 /** Whether a member of a symmetry set occurs in a value. */
-export function hasSymmetric(value: Value): boolean {
+export function hasSymmetric(value: TlaValue): boolean {
   if (typeof value !== "object") return false;
   if (value instanceof Atom) return value.orbit >= 0;
   if (value instanceof FiniteSet) return value.members.some(hasSymmetric);

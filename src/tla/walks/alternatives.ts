@@ -15,10 +15,10 @@ import { extended, opened, type Table, type TlaAction } from "../model/split.ts"
 import type { Program } from "../program.ts";
 import { factsOf, isRecursive, LEVEL, levelOf } from "../terms/level.ts";
 import {
-  type Bound,
   isOperation,
   literal,
   operation,
+  type QuantifierBound,
   type Term,
   type TermOf,
   termsIn,
@@ -28,24 +28,24 @@ import { areSame } from "../values/order.ts";
 import { FiniteSet } from "../values/value.ts";
 
 /** A quantifier over the messages of a carrier. Its set depends only on the state and on the locals of the table. */
-export interface Source {
+export interface MessageQuantifier {
   readonly carrier: Carrier;
-  readonly bound: Bound;
+  readonly bound: QuantifierBound;
   /** Whether the set is the whole variable, or the domain of a bag. */
   readonly isWhole: boolean;
 }
 
 /** The free locals of `term` are those of the table, and then the message of `source`. */
-export interface Branch extends Table {
+export interface ActionBranch extends Table {
   readonly term: Term;
   /** The definitions that name the branch inside its action, from the outermost. */
   readonly names: readonly string[];
-  readonly source: Source | null;
+  readonly source: MessageQuantifier | null;
   /** With a source: the branch with its quantifier, whose body is FALSE. It has the errors that need no message. */
   readonly outline?: Term;
 }
 
-interface Position extends Omit<Branch, "term" | "outline"> {
+interface Position extends Omit<ActionBranch, "term" | "outline"> {
   /** Whether the term is one of several alternatives. Any other call is a helper, such as `Send(m)`. */
   readonly isAlternative: boolean;
   /** Whether the term is inside a quantifier that stays in its branches. They then get no further arguments. */
@@ -55,9 +55,9 @@ interface Position extends Omit<Branch, "term" | "outline"> {
 /** Limits the argument combinations of one branch. Each step of a walk looks at all of them. */
 const ROWS_MAX = 1024;
 
-const known = new WeakMap<TlaAction, readonly Branch[]>();
+const known = new WeakMap<TlaAction, readonly ActionBranch[]>();
 
-export function branchesOf(program: Program, action: TlaAction): readonly Branch[] {
+export function branchesOf(program: Program, action: TlaAction): readonly ActionBranch[] {
   return cached(known, action, () => {
     const { term, locals, rows } = action;
     const whole = { locals, rows, names: [], source: null };
@@ -71,7 +71,7 @@ function offersChoice(term: Term): boolean {
   return isOperation(term, "or") || term.kind === "binder";
 }
 
-function split(program: Program, term: Term, position: Position): Branch[] {
+function split(program: Program, term: Term, position: Position): ActionBranch[] {
   const inner = levelOf(term) === LEVEL.action ? opened(term) : null;
   if (inner !== null) {
     const isNamer = term.kind === "call" && position.isAlternative;
@@ -92,7 +92,7 @@ function split(program: Program, term: Term, position: Position): Branch[] {
 }
 
 /** Splits the first conjunct that chooses among named actions or messages. */
-function splitConjunction(program: Program, term: TermOf<"operator">, position: Position): Branch[] {
+function splitConjunction(program: Program, term: TermOf<"operator">, position: Position): ActionBranch[] {
   const actions = term.args.filter((arg) => levelOf(arg) === LEVEL.action);
   // If the other conjuncts are guards, the only action stands for the whole conjunction.
   const isAlternative = position.isAlternative && actions.length === 1;
@@ -127,7 +127,7 @@ function isUpdateHelper(term: Term): boolean {
  * Splits an IF or a CASE that chooses among named actions. A branch keeps all conditions, and has FALSE in the other
  * arms. So the first true condition still decides, and a CASE without one is still an error.
  */
-function splitArms(program: Program, term: TermOf<"operator">, position: Position): Branch[] {
+function splitArms(program: Program, term: TermOf<"operator">, position: Position): ActionBranch[] {
   const places = armPlacesOf(term);
   const blank = term.args.map((arg, at) => (places.includes(at) ? literal(false, arg.place) : arg));
   const branches = places.flatMap((at) =>
@@ -146,14 +146,14 @@ function armPlacesOf({ operator, args }: TermOf<"operator">): number[] {
 }
 
 /** Splits `\E x \in S : A \/ B` into `\E x \in S : A` and `\E x \in S : B`, if that separates named actions. */
-function splitBody(program: Program, term: TermOf<"binder">, position: Position): Branch[] {
+function splitBody(program: Program, term: TermOf<"binder">, position: Position): ActionBranch[] {
   const branches = split(program, term.body, { ...position, isAlternative: true, isEnclosed: true });
   const isNamed = branches.some(({ names }) => names.length > position.names.length);
   return isNamed ? wrapped(branches, (body) => ({ ...term, body })) : [{ ...position, term }];
 }
 
 /** Puts the branches of a subterm back into the term that surrounds it. */
-function wrapped(branches: readonly Branch[], around: (part: Term) => Term): Branch[] {
+function wrapped(branches: readonly ActionBranch[], around: (part: Term) => Term): ActionBranch[] {
   return branches.map((branch) => ({
     ...branch,
     term: around(branch.term),
@@ -161,8 +161,8 @@ function wrapped(branches: readonly Branch[], around: (part: Term) => Term): Bra
   }));
 }
 
-function splitQuantifier(program: Program, term: TermOf<"binder">, position: Position): Branch[] {
-  const without = (bound: Bound): Term =>
+function splitQuantifier(program: Program, term: TermOf<"binder">, position: Position): ActionBranch[] {
+  const without = (bound: QuantifierBound): Term =>
     term.bounds.length === 1 ? term.body : { ...term, bounds: term.bounds.filter((one) => one !== bound) };
   const inside = { ...position, isAlternative: true };
   // All handlers of a message are evaluated together, so more arguments would only add calls.
@@ -193,14 +193,14 @@ function splitQuantifier(program: Program, term: TermOf<"binder">, position: Pos
 }
 
 /** Whether a bound ranges over a variable that is the set of nodes at first, as in `\E r \in replicas`. */
-function rangesOverNodes(program: Program, { set, isTuple }: Bound): boolean {
+function rangesOverNodes(program: Program, { set, isTuple }: QuantifierBound): boolean {
   const term = set && fullyOpened(set);
   if (isTuple || term?.kind !== "variable") return false;
   const value = profileOf(program).sample[0]?.[term.variable.index];
   return value instanceof FiniteSet && areSame(value.members, guessedNodes(program));
 }
 
-function sourceOf(program: Program, bound: Bound): Source | null {
+function sourceOf(program: Program, bound: QuantifierBound): MessageQuantifier | null {
   if (bound.set === null || bound.isTuple || levelOf(bound.set) !== LEVEL.state) return null;
   const set = fullyOpened(bound.set);
   const isDomain = isOperation(set, "DOMAIN");
@@ -233,7 +233,7 @@ function fullyOpened(term: Term): Term {
  * Returns the name of a branch in reports: that of its action, and of the innermost alternative if there are several.
  * If different alternatives end in the same definition, such as `Reply`, the name also has the one before it.
  */
-export function nameOfBranch(program: Program, action: TlaAction, { names }: Branch): string {
+export function nameOfBranch(program: Program, action: TlaAction, { names }: ActionBranch): string {
   const all = branchesOf(program, action).map((branch) => branch.names);
   if (all.every((other) => other.join() === names.join())) return action.name;
   const isShared = all.some((other) => other.at(-1) === names.at(-1) && other.at(-2) !== names.at(-2));
@@ -261,6 +261,6 @@ export function hidesActions(term: Term, isChosen = false): boolean {
 }
 
 /** Guesses whether a branch is a fault, from its names and that of its action. */
-export function isFaultBranch({ definitionName }: TlaAction, { names }: Branch): boolean {
+export function isFaultBranch({ definitionName }: TlaAction, { names }: ActionBranch): boolean {
   return [definitionName, ...names].some(namesFault);
 }

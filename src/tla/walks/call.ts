@@ -1,12 +1,12 @@
 /** Evaluates one alternative of an action, with fixed arguments, on plain values. */
 import type {
-  Alternative,
+  FrontEndMessage,
+  FrontEndState,
   Inbox,
   PlainCall,
-  PlainMessage,
-  PlainState,
+  Subaction,
 } from "../../spec/front-end/plain-steps.ts";
-import type { Solver } from "../compile/compiler.ts";
+import type { ActionSolver } from "../compile/compiler.ts";
 import { Frame, KEPT } from "../compile/frame.ts";
 import { NoValue } from "../errors.ts";
 import type { TlaAction } from "../model/split.ts";
@@ -15,40 +15,40 @@ import type { Inputs } from "../tlc-walks/inputs.ts";
 import { force } from "../values/lazy.ts";
 import { same } from "../values/order.ts";
 import { textOf } from "../values/text.ts";
-import type { Value } from "../values/value.ts";
+import type { TlaValue } from "../values/value.ts";
 import { NO_MESSAGE } from "./inboxes.ts";
 
-export interface State extends PlainState {
-  readonly values: readonly Value[];
+export interface TlaWalkState extends FrontEndState {
+  readonly values: readonly TlaValue[];
 }
 
 /** The data that all calls of one alternative share. */
-export interface Solvable extends Alternative {
+export interface Solvable extends Subaction {
   readonly tlaAction: TlaAction;
   readonly variables: readonly Variable[];
-  readonly solve: Solver;
-  /** Evaluates the outline of an alternative that takes a message; see Branch. */
-  readonly solveOutline: Solver | null;
+  readonly solve: ActionSolver;
+  /** Evaluates the outline of an alternative that takes a message; see ActionBranch. */
+  readonly solveOutline: ActionSolver | null;
   /** Whether every step is guessed to spend a budget. */
   isBudgeted: boolean;
 }
 
-export interface Arguments {
-  readonly row: readonly Value[];
+export interface SubactionArguments {
+  readonly row: readonly TlaValue[];
   readonly nodes: readonly number[];
   readonly inbox: Inbox | null;
 }
 
-export class Call implements PlainCall {
+export class SubactionCall implements PlainCall {
   readonly alternative: Solvable;
-  readonly row: readonly Value[];
+  readonly row: readonly TlaValue[];
   readonly words: readonly string[];
   readonly nodes: readonly number[];
   readonly inbox: Inbox | null;
   /** The inputs of the last evaluation without a step. */
   readonly #disabledBy: Inputs;
 
-  constructor(alternative: Solvable, { row, nodes, inbox }: Arguments, disabledBy: Inputs) {
+  constructor(alternative: Solvable, { row, nodes, inbox }: SubactionArguments, disabledBy: Inputs) {
     this.alternative = alternative;
     this.row = row;
     this.words = row.map(textOf);
@@ -57,7 +57,7 @@ export class Call implements PlainCall {
     this.#disabledBy = disabledBy;
   }
 
-  isKnownDisabled({ values }: State): boolean {
+  isKnownDisabled({ values }: TlaWalkState): boolean {
     return this.#disabledBy.areSameIn(values);
   }
 
@@ -66,17 +66,17 @@ export class Call implements PlainCall {
   }
 
   successors(
-    state: State,
-    message: PlainMessage | null,
+    state: TlaWalkState,
+    message: FrontEndMessage | null,
     countMax = Number.POSITIVE_INFINITY,
-  ): State[] | null {
+  ): TlaWalkState[] | null {
     const frame = Frame.of(state.values, state.level);
-    const found: State[] = [];
+    const found: TlaWalkState[] = [];
     const { solve, solveOutline } = this.alternative;
     try {
       (message === NO_MESSAGE ? solveOutline! : solve)(
         frame,
-        message === null || message === NO_MESSAGE ? this.row : [...this.row, message.value as Value],
+        message === null || message === NO_MESSAGE ? this.row : [...this.row, message.value as TlaValue],
         (built) => {
           const values = this.#changed(state.values, frame, built);
           if (values !== null) found.push({ values, level: state.level + 1 });
@@ -92,19 +92,19 @@ export class Call implements PlainCall {
   }
 
   /** A step that raises a number, such as a count of elections, spends a budget too. */
-  spends(from: State, to: State): boolean {
+  spends(from: TlaWalkState, to: TlaWalkState): boolean {
     if (this.alternative.isBudgeted) return true;
     return to.values.some((value, at) => typeof value === "number" && value > (from.values[at] as number));
   }
 
   /** Returns null for a stuttering step. An unchanged variable keeps its object, because Inputs compares identities. */
-  #changed(before: readonly Value[], frame: Frame, built: Frame): Value[] | null {
-    let values: Value[] | null = null;
+  #changed(before: readonly TlaValue[], frame: Frame, built: Frame): TlaValue[] | null {
+    let values: TlaValue[] | null = null;
     for (const variable of this.alternative.variables) {
       if (built.values[variable.index] === KEPT) continue;
       const value = force(built.get(variable));
       // Read the old value through the frame, which then counts it as an input.
-      if (same(value, frame.get(variable) as Value)) continue;
+      if (same(value, frame.get(variable) as TlaValue)) continue;
       values ??= before.slice();
       values[variable.index] = value;
     }

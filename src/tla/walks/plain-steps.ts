@@ -11,7 +11,7 @@ import { profileOf } from "../model/sampling-profile.ts";
 import { columnsOf, type TlaAction } from "../model/split.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import type { Program } from "../program.ts";
-import { type Test, testsOf } from "../run/checks.ts";
+import { type CompiledPredicate, testsOf } from "../run/checks.ts";
 import { useOf } from "../terms/effects.ts";
 import type { Term } from "../terms/term.ts";
 import { Inputs } from "../tlc-walks/inputs.ts";
@@ -19,9 +19,9 @@ import { codeOf } from "../values/code.ts";
 import { hashOf } from "../values/hash.ts";
 import { areSame } from "../values/order.ts";
 import { textOf } from "../values/text.ts";
-import type { Value } from "../values/value.ts";
-import { type Branch, branchesOf, hidesActions, isFaultBranch, nameOfBranch } from "./alternatives.ts";
-import { Call, type Solvable, type State } from "./call.ts";
+import type { TlaValue } from "../values/value.ts";
+import { type ActionBranch, branchesOf, hidesActions, isFaultBranch, nameOfBranch } from "./alternatives.ts";
+import { type Solvable, SubactionCall, type TlaWalkState } from "./call.ts";
 import { Inboxes } from "./inboxes.ts";
 
 /** `selected` has the names of the properties to check. */
@@ -32,7 +32,7 @@ export function plainStepsOf(tla: TlaModel, selected: readonly string[]): PlainS
     .map((values) => ({ values, level: 1 }));
   const tests = testsOf(program, selected);
   /** Returns whether an instance of an action has a solution; null after an error. `isComplete` evaluates all solutions. */
-  const isEnabled = (action: TlaAction, row: readonly Value[], state: State, isComplete = false) =>
+  const isEnabled = (action: TlaAction, row: readonly TlaValue[], state: TlaWalkState, isComplete = false) =>
     attempt(() => {
       let isFound = false;
       program.compiler.solver(action.term, action.locals, "uncounted")(frameOf(state), row, () => {
@@ -53,14 +53,15 @@ export function plainStepsOf(tla: TlaModel, selected: readonly string[]): PlainS
     constraints: [...tests.constraints.map(ofStates), ...tests.actionConstraints.map(ofSteps)].map(
       (test) => ({ ...test, kind: "constraint" }),
     ),
-    isDeadlock: (state: State) =>
+    isDeadlock: (state: TlaWalkState) =>
       tla.actions.every((action) => action.rows.every((row) => isEnabled(action, row, state) === false)),
-    throwsAround: ({ alternative: { tlaAction }, row }: Call, state: State) =>
+    throwsAround: ({ alternative: { tlaAction }, row }: SubactionCall, state: TlaWalkState) =>
       isEnabled(tlaAction, row.slice(0, tlaAction.locals.length), state, true) === null,
-    changedValues: (from: State, to: State) =>
+    changedValues: (from: TlaWalkState, to: TlaWalkState) =>
       to.values.flatMap((value, at) => (value === from.values[at] ? [] : hashOf(value) + at)),
-    sizeOf: ({ values }: State) => values.reduce<number>((sum, value) => sum + codeOf(value).length, 0),
-    equals: ({ values }: State, partAt) => areSame(values, tla.join(partAt)),
+    sizeOf: ({ values }: TlaWalkState) =>
+      values.reduce<number>((sum, value) => sum + codeOf(value).length, 0),
+    equals: ({ values }: TlaWalkState, partAt) => areSame(values, tla.join(partAt)),
   };
 }
 
@@ -77,7 +78,7 @@ export function callsOf({ program, actions }: TlaModel): PlainCall[] {
     const nodesIn = nodeFinder(program, branch);
     const calls = branch.rows.map(
       (row) =>
-        new Call(
+        new SubactionCall(
           alternative,
           { row, nodes: nodesIn(row), inbox: inboxes.of(branch, row) },
           inputsOf(branch.term),
@@ -90,7 +91,7 @@ export function callsOf({ program, actions }: TlaModel): PlainCall[] {
   });
 }
 
-function solvableOf(program: Program, action: TlaAction, branch: Branch, kind: number): Solvable {
+function solvableOf(program: Program, action: TlaAction, branch: ActionBranch, kind: number): Solvable {
   const { term, locals, names, source, outline } = branch;
   const own = names.at(-1) ?? action.definitionName;
   const isFault = isFaultBranch(action, branch);
@@ -109,7 +110,7 @@ function solvableOf(program: Program, action: TlaAction, branch: Branch, kind: n
 }
 
 /** Returns a function that finds the nodes in a row. A number is a node only if its column has exactly the nodes. */
-function nodeFinder(program: Program, branch: Branch): (row: readonly Value[]) => number[] {
+function nodeFinder(program: Program, branch: ActionBranch): (row: readonly TlaValue[]) => number[] {
   const nodes = guessedNodes(program);
   const hasNodes = columnsOf(branch).map(
     (column) =>
@@ -124,16 +125,16 @@ function inputsOf(term: Term): Inputs {
   return new Inputs(term, useOf([term], ["level"]) === null);
 }
 
-function frameOf({ values, level }: State): Frame {
+function frameOf({ values, level }: TlaWalkState): Frame {
   return Frame.of(values, level);
 }
 
-function ofStates({ name, term, holds }: Test): PlainTest {
+function ofStates({ name, term, holds }: CompiledPredicate): PlainTest {
   const heldIn = inputsOf(term);
   return {
     name,
     kind: "invariant",
-    holds(_, to: State) {
+    holds(_, to: TlaWalkState) {
       if (heldIn.areSameIn(to.values)) return true;
       const frame = frameOf(to);
       const answer = attempt(() => holds(frame, []), null);
@@ -143,19 +144,19 @@ function ofStates({ name, term, holds }: Test): PlainTest {
   };
 }
 
-function ofInitialStates({ name, holds }: Test): PlainTest {
+function ofInitialStates({ name, holds }: CompiledPredicate): PlainTest {
   return {
     name,
     kind: "invariant",
-    holds: (from, to: State) => from !== null || attempt(() => holds(frameOf(to), []), null),
+    holds: (from, to: TlaWalkState) => from !== null || attempt(() => holds(frameOf(to), []), null),
   };
 }
 
-function ofSteps({ name, holds }: Test): PlainTest {
+function ofSteps({ name, holds }: CompiledPredicate): PlainTest {
   return {
     name,
     kind: "step property",
-    holds(from: State | null, to: State) {
+    holds(from: TlaWalkState | null, to: TlaWalkState) {
       if (from === null) return true;
       const frame = frameOf(from);
       frame.next = frameOf(to);

@@ -1,12 +1,12 @@
 /** The summary of a JSON report of 0.10.0 or earlier, which has none. It lists the limits that the report's fields record. */
 
 import type { CheckReport } from "../../report/formats/json.ts";
-import { type Outcome, outcomeWords, type SummaryLine } from "../../report/outcome.ts";
+import { outcomeWords, type ResultKind, type SummaryLine } from "../../report/outcome.ts";
 
 const EARLIER =
   "This report may not record every limit of its verdict. To see them all, run the check again.";
 
-export function earlierSummary(report: CheckReport, outcome: Outcome): SummaryLine[] {
+export function earlierSummary(report: CheckReport, outcome: ResultKind): SummaryLine[] {
   const { conclusion, bounds, warnings = [], notes = [], error, expected } = report;
   const reached = bounds
     .filter(({ hit }) => hit)

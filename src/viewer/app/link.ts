@@ -2,7 +2,7 @@
  * Reads and writes the URL fragment of a report. `#v=1&s=12` is step 12 of the first trace. `&t=` embeds a trace, and
  * `&f=` names a report file that the user has opened.
  */
-import type { Opened } from "../../report/formats/page-data.ts";
+import type { OpenedRun } from "../../report/formats/page-data.ts";
 
 export interface LinkTarget {
   /** Position in the list of traces, from 0. */
@@ -12,7 +12,7 @@ export interface LinkTarget {
 }
 
 /** Returns the fragment for a step of the opened run, or else of the page's own run. */
-export function addressOf({ trace, step }: LinkTarget, { carried, file }: Opened = {}): string {
+export function addressOf({ trace, step }: LinkTarget, { carried, file }: OpenedRun = {}): string {
   const fields = {
     v: String(trace + 1),
     s: String(step),

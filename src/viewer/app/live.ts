@@ -6,21 +6,21 @@
 import { type Signal, signal } from "@preact/signals";
 import { addTo } from "../../base/maps.ts";
 import type { TraceStep } from "../../engine/step/trace.ts";
-import type { Change } from "../../report/changes.ts";
+import type { StateChange } from "../../report/changes.ts";
 import type { Snapshot } from "../../report/formats/page-data.ts";
 import { useNotation } from "../../report/notation.ts";
 import {
+  type ChoiceSequence,
   type ErrorAnswer,
-  type Link,
   linkText,
   type ModelAnswer,
-  type Offer,
-  type Path,
+  type Permalink,
   parseLink,
   pathText,
   type ReloadAnswer,
   type StateAnswer,
   type StatusAnswer,
+  type StepOption,
 } from "../explore/api.ts";
 import { changeText } from "./diagram/lanes.ts";
 import { messageTexts } from "./words.ts";
@@ -38,7 +38,7 @@ async function ask<Answer>(what: string, init: RequestInit = {}): Promise<Answer
 
 const POST = { method: "POST" };
 
-function askState(path: Path, from: number, failure: string | null): Promise<StateAnswer> {
+function askState(path: ChoiceSequence, from: number, failure: string | null): Promise<StateAnswer> {
   const query = new URLSearchParams({
     path: pathText(path),
     from: String(from),
@@ -50,7 +50,7 @@ function askState(path: Path, from: number, failure: string | null): Promise<Sta
 const DEADLOCK = "deadlock";
 
 /** An offer as the live panel lists it. */
-interface Choice extends Offer {
+interface Choice extends StepOption {
   /** The position among all offers, which `pick` takes. */
   readonly index: number;
   /** Short badges. */
@@ -58,7 +58,7 @@ interface Choice extends Offer {
 }
 
 /** The data of the explore bar and the live panel. */
-export interface LiveState extends StateAnswer {
+export interface ExplorerState extends StateAnswer {
   /** The offers that match `filter`. */
   readonly choices: readonly Choice[];
   readonly filter: string;
@@ -92,13 +92,13 @@ export async function openLiveSource(): Promise<LiveSource> {
 /** The source's commands never throw, but set `lastError`. */
 export class LiveSource {
   readonly snapshot: Signal<Snapshot>;
-  readonly state: Signal<LiveState>;
+  readonly state: Signal<ExplorerState>;
   #run: ModelAnswer["run"];
   #status: StatusAnswer;
   #here: StateAnswer;
   #steps: readonly TraceStep[];
   /** The path as it was before the user went back. It is used to mark a choice as "taken before". */
-  #farthest: Path;
+  #farthest: ChoiceSequence;
   /** One line about the path. */
   #notice: string | null;
   /** Whether a request is pending. Commands are ignored meanwhile. */
@@ -183,7 +183,7 @@ export class LiveSource {
   }
 
   /** If several properties fail at the end of the path, the page describes `failure`. */
-  goTo(path: Path, failure: string | null = null): void {
+  goTo(path: ChoiceSequence, failure: string | null = null): void {
     void this.#perform(() => this.#show(path, "push", { failure }));
   }
 
@@ -241,7 +241,7 @@ export class LiveSource {
   }
 
   async #show(
-    path: Path,
+    path: ChoiceSequence,
     how: "push" | "replace",
     { digest = null, failure = null }: Wanted = {},
   ): Promise<void> {
@@ -295,7 +295,7 @@ export class LiveSource {
     this.state.value = this.#stateNow();
   }
 
-  #stateNow(): LiveState {
+  #stateNow(): ExplorerState {
     const { path, offers } = this.#here;
     const { search } = this.#status;
     // If the user has gone back to this state, this is the choice that they took from it before.
@@ -370,20 +370,20 @@ function withRelevance(steps: readonly TraceStep[], relevant: readonly number[])
   });
 }
 
-function noticeOf(link: Link, answer: StateAnswer): string | null {
+function noticeOf(link: Permalink, answer: StateAnswer): string | null {
   if (answer.cutShort !== null) return `This link does not match the spec: ${answer.cutShort}.`;
   if (link.digest !== null && link.digest !== answer.digest)
     return "This link was created with a different version of the spec or different parameters, so the state shown here differs from the state that was shared.";
   return null;
 }
 
-function commonLength(a: Path, b: Path): number {
+function commonLength(a: ChoiceSequence, b: ChoiceSequence): number {
   let length = 0;
   while (length < Math.min(a.length, b.length) && a[length] === b[length]) length++;
   return length;
 }
 
-function choiceOf(offer: Offer, wasTaken: boolean, networks: readonly string[]): Omit<Choice, "index"> {
+function choiceOf(offer: StepOption, wasTaken: boolean, networks: readonly string[]): Omit<Choice, "index"> {
   const { repeats } = offer;
   const notes = [
     ...(wasTaken ? ["taken before"] : []),
@@ -394,10 +394,10 @@ function choiceOf(offer: Offer, wasTaken: boolean, networks: readonly string[]):
 
 /** Describes a possible step by its arguments and effects: `{term: 2}; sends n1→n2 Vote {…}; role → leader`. */
 function detailOf(
-  { detail, received, sent, discarded, lost, doubled, changes }: Offer,
+  { detail, received, sent, discarded, lost, doubled, changes }: StepOption,
   networks: readonly string[],
 ): string {
-  const told = (verb: string, messages: Offer["sent"]): string[] =>
+  const told = (verb: string, messages: StepOption["sent"]): string[] =>
     messages.length === 0 ? [] : [`${verb} ${messageTexts(messages, networks).join(", ")}`];
   // Omit `detail` for a step that receives a message, because printing that message already identifies the step.
   const phrases = [
@@ -413,7 +413,7 @@ function detailOf(
 }
 
 /** Formats changes with one text for each owner: `server[n1]: currentTerm → 1, votedFor → n1`. */
-function changesByOwner(changes: readonly Change[]): string[] {
+function changesByOwner(changes: readonly StateChange[]): string[] {
   const byOwner = new Map<string, string[]>();
   for (const change of changes) {
     const [, owner = "", field = change.path] = /^(\w+\[[^\]]*\])\.(.*)$/s.exec(change.path) ?? [];

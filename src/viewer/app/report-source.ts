@@ -6,7 +6,7 @@
 import { type Signal, signal } from "@preact/signals";
 import { decoded, EncodingError } from "../../base/text/decoded.ts";
 import { type PackedSnapshot, packSnapshot, unpackSnapshot } from "../../report/formats/packed-page-data.ts";
-import type { Opened, Snapshot } from "../../report/formats/page-data.ts";
+import type { OpenedRun, Snapshot } from "../../report/formats/page-data.ts";
 import { ReportFileError, snapshotOfReport } from "./report-file.ts";
 
 /** The maximum length of a trace in a link. Chat and mail programs truncate longer URLs. */
@@ -67,7 +67,7 @@ export function reportSource(own: Snapshot): ReportSource {
     return text.length > LINK_MAX ? null : text;
   }
 
-  function show(run: Snapshot, opened: Opened): void {
+  function show(run: Snapshot, opened: OpenedRun): void {
     snapshot.value = { ...run, opened };
   }
 }

@@ -3,13 +3,13 @@
 import type { TraceMessage, TraceStep } from "../../engine/step/trace.ts";
 import { broadcasts, broadcastText } from "../../report/broadcasts.ts";
 import { changesBesideMessages, changesOf } from "../../report/changes.ts";
-import type { Subject } from "../../report/formats/page-data.ts";
+import type { PageHeader } from "../../report/formats/page-data.ts";
 import { formatMessage, MESSAGE_WORDS, recordFields } from "../../report/itf.ts";
 import { afterLast } from "../../report/lasso.ts";
 import { viewsFirst } from "../../report/library.ts";
 import { networksIn } from "../../report/messages.ts";
 import { notation } from "../../report/notation.ts";
-import type { Look } from "./diagram/diagram.ts";
+import type { StepMarkKind } from "./diagram/diagram.ts";
 import { changeText } from "./diagram/lanes.ts";
 import type { UiState } from "./ui-state.ts";
 
@@ -19,7 +19,7 @@ const CHANGE_LENGTH_USUAL = 32;
 export function summaryOf(
   step: TraceStep,
   before: TraceStep | null,
-  { networks, budgets }: Pick<Subject, "networks" | "budgets">,
+  { networks, budgets }: Pick<PageHeader, "networks" | "budgets">,
 ): string {
   if (before === null) return "";
   const excluded = [...networks, ...networksIn([step]), ...budgets];
@@ -75,7 +75,7 @@ export function endingText(ui: UiState, at: number): string {
   return ending === undefined || at !== ui.origin.value + last ? "" : ` Then ${afterLast(ending, last)}.`;
 }
 
-export function marksText(step: TraceStep, at: number, look: Look): string {
+export function marksText(step: TraceStep, at: number, look: StepMarkKind): string {
   return [
     ...(step.relevant && at > 0 ? ["the failed property depends on this step"] : []),
     ...(step.fault ? [look === "fault" ? "a fault" : `a fault: ${look}`] : []),

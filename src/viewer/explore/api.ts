@@ -4,12 +4,12 @@
  */
 
 import type { TraceStep, Violation } from "../../engine/step/trace.ts";
-import type { Change } from "../../report/changes.ts";
+import type { StateChange } from "../../report/changes.ts";
 import type { FailureNow, ShownRun } from "../../report/formats/page-data.ts";
 import type { SummaryLine } from "../../report/outcome.ts";
 
 /** A path through the model, as 0-based indexes: which initial state, then which successor at each step. */
-export type Path = readonly number[];
+export type ChoiceSequence = readonly number[];
 
 /** The response to `GET api/model`. */
 export interface ModelAnswer {
@@ -50,7 +50,7 @@ export type SearchStatus =
 export interface FoundTrace extends Pick<Violation, "kind" | "property" | "instance"> {
   /** Such as `Invariant ElectionSafety is violated after 7 steps (specs/raft.ts:123)`. */
   readonly title: string;
-  readonly path: Path;
+  readonly path: ChoiceSequence;
 }
 
 /** A failure after the step with this number. */
@@ -59,14 +59,14 @@ export interface EarlierFailure extends Pick<Violation, "kind" | "property" | "i
 }
 
 /** An option that the user can pick: a successor, or one of several initial states. */
-export interface Offer
+export interface StepOption
   extends Omit<TraceStep, "step" | "state" | "enabled" | "relevant" | "choice" | "location"> {
   /** Such as `Timeout(n1)` or `initial state 2`. */
   readonly action: string;
   /** Text that tells this offer from others with the same `action`. Empty if there are no others. */
   readonly detail: string;
   /** The changes that the step would make outside the networks. */
-  readonly changes: readonly Change[];
+  readonly changes: readonly StateChange[];
   /** The names of the invariants and step properties that the step would violate. */
   readonly violates: readonly string[];
   /** If this offer leads back to a state on the path, the number of that state's step. Otherwise null. */
@@ -77,7 +77,7 @@ export interface Offer
 export interface StateAnswer {
   readonly loading: number;
   /** The longest valid prefix of the requested path. */
-  readonly path: Path;
+  readonly path: ChoiceSequence;
   /** One line that says why `path` is shorter than requested; null if it is complete. */
   readonly cutShort: string | null;
   /** A hash of the last state. Equal states have equal digests in every process. */
@@ -101,14 +101,14 @@ export interface StateAnswer {
   readonly isCut: boolean;
   /** The constraints that the last state violates. A search would not expand such a state. */
   readonly outside: readonly string[];
-  readonly offers: readonly Offer[];
+  readonly offers: readonly StepOption[];
 }
 
 /** The response to `POST api/reload`. The request's body is the current path. */
 export interface ReloadAnswer {
   readonly status: StatusAnswer;
   /** The corresponding path in the reloaded spec, as far as its steps are still enabled. */
-  readonly path: Path;
+  readonly path: ChoiceSequence;
   /** A notice for the user if the reload shortened the path or changed its states. Otherwise null. */
   readonly told: string | null;
 }
@@ -118,30 +118,30 @@ export interface ErrorAnswer {
 }
 
 /** Formats a path as `0.2.1`. The empty path gives "". */
-export function pathText(path: Path): string {
+export function pathText(path: ChoiceSequence): string {
   return path.join(".");
 }
 
 /** Parses the result of `pathText`. Returns null for an invalid text. */
-export function parsePath(text: string): Path | null {
+export function parsePath(text: string): ChoiceSequence | null {
   if (text === "") return [];
   const words = text.split(".");
   return words.every((word) => /^\d{1,6}$/.test(word)) ? words.map(Number) : null;
 }
 
 /** A path with the digest of its last state. In a URL it is written as `0.2.1-5f3a9c01`. */
-export interface Link {
-  readonly path: Path;
+export interface Permalink {
+  readonly path: ChoiceSequence;
   /** Null if the link has no digest to verify. */
   readonly digest: string | null;
 }
 
-export function linkText({ path, digest }: Link): string {
+export function linkText({ path, digest }: Permalink): string {
   return digest === null || digest === "" ? pathText(path) : `${pathText(path)}-${digest}`;
 }
 
 /** Parses the result of `linkText`. Returns null for an invalid text. */
-export function parseLink(text: string): Link | null {
+export function parseLink(text: string): Permalink | null {
   const match = /^([\d.]*)(?:-([0-9a-f]{8}))?$/.exec(text);
   const path = match === null ? null : parsePath(match[1]);
   return path === null ? null : { path, digest: match![2] ?? null };

@@ -19,14 +19,19 @@ import { searchInThreads } from "../../search/search.ts";
 import { messageOf } from "../../spec/errors.ts";
 import type { IgnoreOff } from "../../spec/state/ignoring.ts";
 import type { SearchStatus } from "./api.ts";
-import type { Session } from "./session.ts";
+import type { ExploreSession } from "./session.ts";
 
 export type BackgroundSearch = ReturnType<typeof backgroundSearch>;
 
-export function backgroundSearch(session: Session, spec: LoadedSpec, given: SearchOptions, run: RunInfo) {
+export function backgroundSearch(
+  session: ExploreSession,
+  spec: LoadedSpec,
+  given: SearchOptions,
+  run: RunInfo,
+) {
   /**
    * The networks on which `m.ignore` must be switched off by reloading the spec. Set when the search turns out to need
-   * ignored messages: the Session drops those messages, so it could not replay the search's traces.
+   * ignored messages: the ExploreSession drops those messages, so it could not replay the search's traces.
    */
   let ignoreOffWanted: readonly IgnoreOff[] = [];
   let abort = new AbortController();
@@ -69,7 +74,7 @@ export function backgroundSearch(session: Session, spec: LoadedSpec, given: Sear
       const last = await followPlan<SearchOutcome>(given.plan, async (plan) => {
         const result = await searchInThreads(spec, withPlan(given, plan), hooks);
         const objection = objectionOfAttempt(result);
-        // The Session keeps the messages that a learned test drops, so only this objection needs no reload.
+        // The ExploreSession keeps the messages that a learned test drops, so only this objection needs no reload.
         return { plan, result, objection: objection?.reason === "wrong-drop" ? objection : null };
       });
       status = statusAfter(judged(resultOfAttempt(last.result)), objectionOfAttempt(last.result));

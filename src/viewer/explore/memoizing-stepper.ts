@@ -4,13 +4,13 @@
  */
 
 import { cached } from "../../base/maps.ts";
-import { type Expansion, type Parts, Stepper } from "../../engine/step/stepper.ts";
+import { type Parts, type StateExpansion, Stepper } from "../../engine/step/stepper.ts";
 import type { Model } from "../../spec/model/model.ts";
 
 export class MemoizingStepper extends Stepper {
   readonly #statesMax: number;
   /** The expansions by state key, with the least recently used one first. */
-  readonly #expansions = new Map<string, Expansion>();
+  readonly #expansions = new Map<string, StateExpansion>();
   readonly #keys = new WeakMap<Parts, string>();
   #initial: readonly Parts[] | null = null;
 
@@ -24,7 +24,7 @@ export class MemoizingStepper extends Stepper {
     return [...this.#initial];
   }
 
-  override expand(parts: Parts): Expansion {
+  override expand(parts: Parts): StateExpansion {
     const key = this.keyOf(parts);
     const expansion = this.#expansions.get(key) ?? super.expand(parts);
     this.#expansions.delete(key);

@@ -9,17 +9,23 @@ import { once } from "node:events";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import { type AddressInfo, isIP } from "node:net";
 import { messageOf, SpecError } from "../../spec/errors.ts";
-import { type ModelAnswer, type Path, parsePath, type ReloadAnswer, type StatusAnswer } from "./api.ts";
+import {
+  type ChoiceSequence,
+  type ModelAnswer,
+  parsePath,
+  type ReloadAnswer,
+  type StatusAnswer,
+} from "./api.ts";
 import type { BackgroundSearch } from "./background-search.ts";
-import type { Session } from "./session.ts";
+import type { ExploreSession } from "./session.ts";
 
 export interface LiveModel {
   readonly run: ModelAnswer["run"];
-  readonly session: Session;
+  readonly session: ExploreSession;
   readonly search: BackgroundSearch;
   readonly isOutdated: () => boolean;
   /** Formats a path as a scenario file. */
-  readonly scenario: (path: Path) => Promise<{ readonly name: string; readonly text: string }>;
+  readonly scenario: (path: ChoiceSequence) => Promise<{ readonly name: string; readonly text: string }>;
   readonly dispose: () => void;
 }
 
@@ -149,7 +155,7 @@ function apiOf(backend: Backend, first: LiveModel) {
   }
 
   /** Reloads the spec, one reload at a time. The old model is served during the load, and stays if the load fails. */
-  async function reload(path: Path): Promise<ReloadAnswer> {
+  async function reload(path: ChoiceSequence): Promise<ReloadAnswer> {
     if (isReloading) throw new RequestError(409, "the spec is already being reloaded");
     isReloading = true;
     try {
@@ -188,7 +194,7 @@ function allow({ method }: IncomingMessage, wanted: "GET" | "POST"): void {
     throw new RequestError(405, `the method ${method} is not allowed here; use ${wanted}`);
 }
 
-function pathGiven(text: string | null): Path {
+function pathGiven(text: string | null): ChoiceSequence {
   const path = parsePath(text ?? "");
   if (path === null) throw new RequestError(400, `path: expected a path such as 0.2.1, got ${quoted(text!)}`);
   return path;

@@ -4,7 +4,7 @@
  * state as an earlier one. The numbering is thus the same in every process that has the same spec and parameters.
  */
 
-import { BreadthFirst } from "../../base/breadth-first.ts";
+import { BreadthFirstQueue } from "../../base/breadth-first.ts";
 import { cached, firstByKey } from "../../base/maps.ts";
 import { plural } from "../../base/text/layout.ts";
 import { fnv } from "../../engine/parts/words.ts";
@@ -25,7 +25,7 @@ import type { PropertyDefinition, SourceLocation } from "../../spec/model/defini
 import type { Model } from "../../spec/model/model.ts";
 import { noInitialState } from "../../spec/model/wording.ts";
 import type { StateView } from "../../spec/state/state.ts";
-import type { EarlierFailure, Offer, Path, StateAnswer } from "./api.ts";
+import type { ChoiceSequence, EarlierFailure, StateAnswer, StepOption } from "./api.ts";
 import { MemoizingStepper } from "./memoizing-stepper.ts";
 
 /** The number of states whose successors are cached. Each takes about 10 KB in a model with five servers. */
@@ -39,17 +39,17 @@ export interface SessionOptions {
 }
 
 /** The argument that a user's query function receives: a state, and a way to test properties in it. */
-export interface Asked {
+export interface QueryContext {
   readonly state: StateView;
   /** Whether an invariant or a reachability property is true in the state. */
   readonly isTrue: (property: PropertyDefinition) => boolean;
 }
 
-export type Question<T> = (asked: Asked) => T;
+export type StateQuery<T> = (asked: QueryContext) => T;
 
-export interface Found {
+export interface QueryResult {
   /** The path to the matching state; null if none was found. */
-  readonly path: Path | null;
+  readonly path: ChoiceSequence | null;
   /** The number of distinct states visited. `depth` is the distance of the last one from the start. */
   readonly states: number;
   readonly depth: number;
@@ -61,14 +61,14 @@ export interface Found {
 
 /** The result of replaying a path: its longest valid prefix, with the states and steps along that prefix. */
 interface FollowedPath {
-  readonly path: Path;
+  readonly path: ChoiceSequence;
   /** Has one element more than `made`, because no step leads to the initial state. */
   readonly states: readonly Parts[];
   readonly made: readonly Successor[];
   readonly cutShort: string | null;
 }
 
-export class Session {
+export class ExploreSession {
   readonly #stepper: MemoizingStepper;
   readonly #options: SessionOptions;
   readonly #networks: readonly string[];
@@ -76,7 +76,7 @@ export class Session {
   // These caches are keyed by objects in the Stepper's cache, so their entries are freed when it evicts them.
   readonly #choices = new WeakMap<readonly Successor[], readonly Successor[]>();
   readonly #steps = new WeakMap<Successor, TraceStep>();
-  readonly #offers = new WeakMap<Successor, Offer>();
+  readonly #offers = new WeakMap<Successor, StepOption>();
   readonly #failures = new WeakMap<Successor | Parts, readonly Omit<EarlierFailure, "step">[]>();
   readonly #states = new WeakMap<Parts, ItfState>();
 
@@ -96,7 +96,7 @@ export class Session {
    * initial state, the empty path selects it. Rethrows those errors of the spec that would also abort a search.
    * If the property `first` fails at the end, the title and the relevant steps describe that failure.
    */
-  describe(path: Path, from = 0, first: string | null = null): StateAnswer {
+  describe(path: ChoiceSequence, from = 0, first: string | null = null): StateAnswer {
     const followed = this.#follow(path);
     const { states, made, cutShort } = followed;
     const here = states.at(-1);
@@ -153,7 +153,7 @@ export class Session {
   }
 
   /** Evaluates a user's query on the last state of a path. Rethrows the query's error. */
-  ask<T>(path: Path, question: Question<T>): T {
+  ask<T>(path: ChoiceSequence, question: StateQuery<T>): T {
     return this.#asked(expectState(this.#follow(path).states.at(-1)), question);
   }
 
@@ -161,11 +161,16 @@ export class Session {
    * Finds a shortest extension of `path` to a state that satisfies `test`. Like a check, it does not expand states that
    * violate a constraint. The result is deterministic unless `isStopped` ends the search.
    */
-  find(path: Path, test: Question<boolean>, statesMax: number, isStopped: () => boolean): Found {
+  find(
+    path: ChoiceSequence,
+    test: StateQuery<boolean>,
+    statesMax: number,
+    isStopped: () => boolean,
+  ): QueryResult {
     const { path: start, states } = this.#follow(path);
     const here = expectState(states.at(-1));
     if (this.#asked(here, test)) return { path: start, states: 1, depth: 0, isCut: false, ended: "found" };
-    const seen = new BreadthFirst<{ path: Path; parts: Parts; isInside: boolean }>();
+    const seen = new BreadthFirstQueue<{ path: ChoiceSequence; parts: Parts; isInside: boolean }>();
     // The user may have stepped outside a constraint. The first state is expanded even then.
     seen.add(this.#stepper.keyOf(here), { path: start, parts: here, isInside: true });
     let isCut = false;
@@ -191,14 +196,14 @@ export class Session {
     return { path: null, states: seen.size, depth: farthest, isCut, ended: "all" };
   }
 
-  #asked<T>(parts: Parts, question: Question<T>): T {
+  #asked<T>(parts: Parts, question: StateQuery<T>): T {
     return this.#stepper.look(parts, (state) =>
       question({ state, isTrue: (property) => this.#stepper.isTrue(property, parts) }),
     );
   }
 
   /** Converts a trace of the same spec to a path. Throws an Error if a step of the trace is not found. */
-  pathOf(trace: readonly TraceStep[]): Path {
+  pathOf(trace: readonly TraceStep[]): ChoiceSequence {
     const path: number[] = [];
     let choices: readonly (Successor | { readonly text: null; readonly parts: Parts })[] = this.#initial.map(
       (parts) => ({ text: null, parts }),
@@ -223,14 +228,14 @@ export class Session {
   }
 
   /** Returns the title of a violation at the end of a path: `Invariant X is violated after 7 steps (x.ts:12)`. */
-  titleOf(path: Path, kind: ViolationKind, property: string): string {
+  titleOf(path: ChoiceSequence, kind: ViolationKind, property: string): string {
     const { title, failures } = this.describe(path, path.length);
     const wanted = failures.find((failure) => failure.kind === kind && failure.property === property);
     return wanted === undefined ? title : this.#title(wanted, this.#follow(path));
   }
 
   /** Returns the names of the properties and actions that fail at the end of a path. */
-  failing(path: Path): string[] {
+  failing(path: ChoiceSequence): string[] {
     return this.describe(path, path.length).failures.map(({ property }) => property);
   }
 
@@ -238,7 +243,10 @@ export class Session {
    * Translates a path to the session of a reloaded spec, as far as its steps are still enabled. Each step must have the
    * same text. Steps with the same arguments and the same next state are preferred.
    */
-  carriedOver(path: Path, into: Session): { readonly path: Path; readonly told: string | null } {
+  carriedOver(
+    path: ChoiceSequence,
+    into: ExploreSession,
+  ): { readonly path: ChoiceSequence; readonly told: string | null } {
     const { states, made } = this.#follow(path);
     if (states.length === 0) return { path: [], told: null };
     const keys = states.map((parts) => this.#stepper.keyOf(parts));
@@ -267,7 +275,7 @@ export class Session {
     return { path: carried, told: isSame ? null : "after the reload, your steps lead to different states" };
   }
 
-  #follow(path: Path): FollowedPath {
+  #follow(path: ChoiceSequence): FollowedPath {
     const wanted = path.length === 0 && this.#initial.length === 1 ? [0] : path;
     const [first, ...rest] = wanted;
     if (first === undefined) return { path: [], states: [], made: [], cutShort: null };
@@ -339,7 +347,7 @@ export class Session {
     return headline({ ...failure, trace });
   }
 
-  #initialOffer(parts: Parts, at: number): Offer {
+  #initialOffer(parts: Parts, at: number): StepOption {
     const first = this.#stateOf(this.#initial[0]);
     return {
       ...BLANK_STEP,
@@ -352,7 +360,7 @@ export class Session {
     };
   }
 
-  #offer(made: Successor): Offer {
+  #offer(made: Successor): StepOption {
     return cached(this.#offers, made, () => {
       const { from, parts, text } = made;
       const step = actionStep(this.#stepper, made);

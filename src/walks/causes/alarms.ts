@@ -10,16 +10,16 @@ import type { LiveState } from "../live/live-state.ts";
 import type { LiveStep } from "../live/live-steps.ts";
 import { LiveSystem } from "../live/live-system.ts";
 import type { ModelSystemOptions } from "../model-system.ts";
-import type { Checked, Path, Step, System } from "../system.ts";
+import type { Checked, System, WalkStep, WalkTrace } from "../system.ts";
 import { type Alarm, type NamedStep, siteOf } from "./names.ts";
 
-export type LivePath = Path<LiveState>;
+export type LiveTrace = WalkTrace<LiveState>;
 
 export interface SitedAlarm extends Alarm {
   readonly site: string;
 }
 
-export function namedStep({ offer }: Step<LiveState>): NamedStep {
+export function namedStep({ offer }: WalkStep<LiveState>): NamedStep {
   return {
     action: offer.move.words[0],
     isDelivery: offer.move.role === "delivery",
@@ -41,14 +41,14 @@ export class Alarms {
   }
 
   /** Returns the first violation of each of these properties, and the first warning of each site, in their order. */
-  on(system: System<LiveState>, path: LivePath, properties: readonly string[]): SitedAlarm[] {
+  on(system: System<LiveState>, path: LiveTrace, properties: readonly string[]): SitedAlarm[] {
     const alarms = properties.flatMap((property) => this.#ofProperty(system, path, property));
     const rank = ({ stepCount, warning }: Alarm): number => 2 * stepCount + Number(warning === null);
     return alarms.sort((a, b) => rank(a) - rank(b));
   }
 
   /** Returns the alarm at the end of a failing path. */
-  atEnd(system: System<LiveState>, { start, steps, failure }: LivePath): SitedAlarm {
+  atEnd(system: System<LiveState>, { start, steps, failure }: LiveTrace): SitedAlarm {
     const from = steps.at(-2)?.to ?? system.starts[start];
     return { ...this.#alarm(failure!, from, steps.at(-1)), stepCount: steps.length };
   }
@@ -56,7 +56,7 @@ export class Alarms {
   /** Returns a system in which only this alarm fails under its name. Other properties are not checked. */
   aimedAt(system: LiveSystem, { failure, site, warning }: SitedAlarm): System<LiveState> {
     const checker = this.#checkerOf(failure);
-    const check = (from: LiveState, step: Step<LiveState>): Checked => {
+    const check = (from: LiveState, step: WalkStep<LiveState>): Checked => {
       const checked = checker.check(from, step);
       if (typeof checked === "string" || checked.failure !== failure) return checked;
       const other = this.#alarm(failure, from, step).site;
@@ -75,7 +75,7 @@ export class Alarms {
     };
   }
 
-  #ofProperty(system: System<LiveState>, { start, steps }: LivePath, property: string): SitedAlarm[] {
+  #ofProperty(system: System<LiveState>, { start, steps }: LiveTrace, property: string): SitedAlarm[] {
     const checker = this.#checkerOf(property);
     let from = system.starts[start];
     if (checker.startFailures[start] === property) return [this.#alarm(property, from, undefined)];

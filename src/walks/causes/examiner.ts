@@ -14,8 +14,8 @@ import { LiveShrinker } from "../live/live-shrinker.ts";
 import type { ModelSystemOptions } from "../model-system.ts";
 import type { Random } from "../random.ts";
 import type { ExaminedWalk, Examining, Shrinking } from "../subject.ts";
-import type { Move } from "../system.ts";
-import { Alarms, type LivePath, namedStep, type SitedAlarm } from "./alarms.ts";
+import type { ActionInstance } from "../system.ts";
+import { Alarms, type LiveTrace, namedStep, type SitedAlarm } from "./alarms.ts";
 import { causeOf, needsOf } from "./names.ts";
 import { PassingSystem } from "./passing-system.ts";
 import type { Ration } from "./ration.ts";
@@ -39,7 +39,7 @@ export interface ExaminerSetup {
 /** An alarm, and the path that ends with it. */
 interface Failing {
   readonly alarm: SitedAlarm;
-  readonly path: LivePath;
+  readonly path: LiveTrace;
 }
 
 interface FailingInWalk extends Failing {
@@ -88,7 +88,7 @@ export class Examiner {
     this.#system.avoidsViolations = hasViolation && random.chance(AVOIDING_SHARE);
   }
 
-  examine(path: LivePath, examining: Examining): ExaminedWalk {
+  examine(path: LiveTrace, examining: Examining): ExaminedWalk {
     if (path.failure !== null && !this.#setup.options.known.includes(path.failure))
       return this.#endBatch({ alarm: this.#alarms.atEnd(this.#system, path), path }, null);
     const all = this.#failuresOn(path);
@@ -114,7 +114,7 @@ export class Examiner {
   }
 
   /** Shrinks the failure that has ended the batch. Calls `onBest` with the best path even if shrinking throws. */
-  finish({ random, mustStop }: Shrinking, onBest: (path: LivePath, caused: CausedFailure) => void): void {
+  finish({ random, mustStop }: Shrinking, onBest: (path: LiveTrace, caused: CausedFailure) => void): void {
     const found = this.#found!;
     let best = found.path;
     let isHalfShrunk = true;
@@ -129,7 +129,7 @@ export class Examiner {
       );
       polisher.polish(random);
       // Random changes may lead to another bug.
-      const nameOf = (path: LivePath): string => this.#caused(path).cause.name;
+      const nameOf = (path: LiveTrace): string => this.#caused(path).cause.name;
       if (nameOf(polisher.best) === nameOf(best)) best = polisher.best;
     } finally {
       onBest(best, { ...this.#caused(best), ...(isHalfShrunk && { isHalfShrunk }) });
@@ -142,7 +142,7 @@ export class Examiner {
   }
 
   /** Returns the failures that a walk has passed or avoided, and the one at its end, in their order. */
-  #failuresOn(path: LivePath): FailingInWalk[] {
+  #failuresOn(path: LiveTrace): FailingInWalk[] {
     const { start, steps } = path;
     const passed = this.#alarms.on(this.#system, path, this.#passed).map((alarm) => ({
       alarm,
@@ -199,11 +199,11 @@ export class Examiner {
       mustStop,
     );
     shrinker.deleteSteps();
-    shrinker.replaceSteps(({ words }: Move) => routine.includes(words[0]));
+    shrinker.replaceSteps(({ words }: ActionInstance) => routine.includes(words[0]));
     return shrinker;
   }
 
-  #caused(path: LivePath): CausedFailure {
+  #caused(path: LiveTrace): CausedFailure {
     const { causes } = this.#setup;
     const alarm = this.#alarms.atEnd(this.#system, path);
     const all = isCrashName(alarm.failure) ? [] : this.#alarms.on(this.#system, path, this.#checked);

@@ -29,7 +29,7 @@ export interface Alarm {
   readonly stepCount: number;
 }
 
-export interface Cause {
+export interface FailureCause {
   /** The name of the finding to which the failure belongs. */
   readonly finding: string;
   /** The name that `--known` must match. It differs from `finding` for a crash, and after another alarm. */
@@ -88,8 +88,8 @@ export interface ShrunkTrace {
 export function causeOf(
   { steps, alarm, earlier }: ShrunkTrace,
   { routine, direct }: NameOptions,
-  findings: readonly Cause[],
-): Cause {
+  findings: readonly FailureCause[],
+): FailureCause {
   const siteAt = (one: Alarm): string => siteOf(one, steps[one.stepCount - 1]);
   // The text of a crash says more than any step before it.
   if (isCrashName(alarm.failure))
@@ -106,7 +106,7 @@ export function causeOf(
   }
   // A violation is the consequence of an earlier one if it needs no further action.
   const needed = rareActions(steps, routine);
-  const explains = ({ site, needs }: Cause, one: Alarm): boolean =>
+  const explains = ({ site, needs }: FailureCause, one: Alarm): boolean =>
     site === siteAt(one) &&
     needed.every((action) => needs.includes(action) || action === steps[one.stepCount - 1]?.action);
   const parent = findings.find((cause) => earlier.some((one) => explains(cause, one)));
@@ -114,11 +114,11 @@ export function causeOf(
 }
 
 /** A consequence has a name of its own, so that accepting a finding does not accept everything that follows it. */
-function consequenceOf(cause: Cause, { ownName, subject }: Cause): Cause {
+function consequenceOf(cause: FailureCause, { ownName, subject }: FailureCause): FailureCause {
   return { ...cause, name: `${ownName} after ${cause.finding}`, ownName, subject };
 }
 
-function standingAlone(alarm: Alarm, site: string, needs: readonly string[]): Cause {
+function standingAlone(alarm: Alarm, site: string, needs: readonly string[]): FailureCause {
   const name = needs.length === 0 ? site : `${site} with ${needs.join("+")}`;
   return { finding: name, name, ownName: name, subject: subjectOf(alarm), site, needs };
 }
@@ -127,8 +127,8 @@ function standingAlone(alarm: Alarm, site: string, needs: readonly string[]): Ca
  * Returns the finding under which the report lists a cause: that of the same site which needs the fewest of its actions.
  * Shrinking often keeps an action that another trace can do without.
  */
-export function simplestOf(cause: Cause, all: readonly Cause[]): string {
-  const isSimpler = ({ site, needs }: Cause): boolean =>
+export function simplestOf(cause: FailureCause, all: readonly FailureCause[]): string {
+  const isSimpler = ({ site, needs }: FailureCause): boolean =>
     site === cause.site &&
     needs.length < cause.needs.length &&
     needs.every((one) => cause.needs.includes(one));

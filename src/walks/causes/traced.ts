@@ -1,11 +1,11 @@
 /** Decides which failures of a library deserve a trace of their own. Each trace needs a search that confirms it, so it is dear. */
 
 import { shortName, withoutLineNumbers } from "./error-texts.ts";
-import { type Cause, covers, type NameOptions } from "./names.ts";
+import { covers, type FailureCause, type NameOptions } from "./names.ts";
 
 /** A failure with its cause. */
 export interface CausedFailure {
-  readonly cause: Cause;
+  readonly cause: FailureCause;
   /** See `failureName`. */
   readonly failure: string;
   /** Whether it is a warning, which does not fail the simulation. */
@@ -26,11 +26,11 @@ export function isListed({ cause }: Pick<CausedFailure, "cause">, { listed, trac
   return listed.some((entry) => coversInFull(entry, cause) || coversRoughly(entry, cause, traced));
 }
 
-function coversInFull(entry: string, { name, ownName }: Cause): boolean {
+function coversInFull(entry: string, { name, ownName }: FailureCause): boolean {
   return covers(entry, name) || covers(entry, ownName);
 }
 
-function fitsRoughly(entry: string, { name, ownName }: Cause): boolean {
+function fitsRoughly(entry: string, { name, ownName }: FailureCause): boolean {
   const forms = [name, ownName].flatMap((one) => [shortName(one), withoutLineNumbers(one)]);
   return forms.some((form) => covers(withoutLineNumbers(entry), form));
 }
@@ -39,8 +39,8 @@ function fitsRoughly(entry: string, { name, ownName }: Cause): boolean {
  * An entry may have only the first line of a text, or outdated line numbers. If it then fits two texts, it covers
  * neither, because one may be a new bug.
  */
-export function coversRoughly(entry: string, cause: Cause, traced: readonly CausedFailure[]): boolean {
-  const isRival = (other: Cause): boolean =>
+export function coversRoughly(entry: string, cause: FailureCause, traced: readonly CausedFailure[]): boolean {
+  const isRival = (other: FailureCause): boolean =>
     other.subject !== cause.subject &&
     shortName(other.subject) === shortName(cause.subject) &&
     fitsRoughly(entry, other);

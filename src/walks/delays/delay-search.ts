@@ -8,16 +8,16 @@
 import { equalWords, withRoomFor } from "../../engine/parts/words.ts";
 import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
-import type { Path, Step } from "../system.ts";
+import type { WalkStep, WalkTrace } from "../system.ts";
 import { COSTS, costOfEvents, eventsAfter, peakOf, raiseCounts } from "./cost.ts";
 import { ExactStates } from "./exact-states.ts";
 import { Links } from "./links.ts";
-import { type Deviations, Macrosteps, type Pending } from "./macrosteps.ts";
+import { type Deviations, Macrosteps, type PendingDeliveries } from "./macrosteps.ts";
 import { NewValues } from "./new-values.ts";
 import { SeenStates } from "./seen-states.ts";
 import { StateIdentity } from "./state-identity.ts";
 import { type QueuedState, StateQueue } from "./state-queue.ts";
-import { StepFailed, Stepping, type TakenStep } from "./stepping.ts";
+import { StepFailed, Stepping, type UnresolvedStep } from "./stepping.ts";
 
 export interface DelayRules extends Deviations {
   /**
@@ -113,7 +113,7 @@ export class DelaySearch {
   }
 
   /** Expands one state. The search must not have ended. Returns a path that ends with a failure, or null. */
-  advance(): Path<Ids> | null {
+  advance(): WalkTrace<Ids> | null {
     const progress = this.#progress;
     const queued = progress.queues[progress.cost].shift(this.stepping.stateAt(0));
     progress.queuedByPeak[peakOf(queued.events)]--;
@@ -164,7 +164,7 @@ export class DelaySearch {
   }
 
   /** An initial state may have messages in flight. */
-  #pendingAt(start: Ids): Pending {
+  #pendingAt(start: Ids): PendingDeliveries {
     return { cutCount: 0, refused: this.#links.envelopesIn(start) };
   }
 
@@ -191,13 +191,13 @@ export class DelaySearch {
   }
 
   /** No state is kept after its expansion. So this repeats the expansions from an initial state on. */
-  #pathTo(number: number, failed: StepFailed): Path<Ids> {
+  #pathTo(number: number, failed: StepFailed): WalkTrace<Ids> {
     const { stepping } = this;
     const { origins } = this.#progress;
     const choices: number[] = [];
     for (let at = number; at !== NO_PARENT; at = origins[2 * at]) choices.unshift(origins[2 * at + 1]);
     const start = choices.shift()!;
-    const taken: TakenStep[] = [];
+    const taken: UnresolvedStep[] = [];
     let state = this.#system.starts[start];
     let pending = this.#pendingAt(state);
     for (const choice of choices) {
@@ -214,9 +214,9 @@ export class DelaySearch {
   }
 
   /** Leaves out the stuttering steps, such as a send of a message that is still in flight. */
-  #realSteps(start: number, taken: readonly TakenStep[]): Step<Ids>[] {
+  #realSteps(start: number, taken: readonly UnresolvedStep[]): WalkStep<Ids>[] {
     const system = this.#system;
-    const steps: Step<Ids>[] = [];
+    const steps: WalkStep<Ids>[] = [];
     for (const { move, message, to } of taken) {
       const from = steps.at(-1)?.to ?? system.starts[start];
       const offer = system.offersOf(from, move).find((one) => one.message === message)!;

@@ -3,11 +3,14 @@
  * index. A step is free if it is no event and no choice: its action has only ids as arguments, and one
  * outcome.
  */
-import { type Effect, type Evaluation, isEvent } from "../evaluations.ts";
-import type { Move } from "../system.ts";
+import { type DecodedEvaluation, isEvent, type OutcomeEffect } from "../evaluations.ts";
+import type { ActionInstance } from "../system.ts";
 
 /** Returns, by node, the local moves that may have free steps. */
-export function freeMovesOf(localMoves: readonly Move[], nodes: readonly string[]): Move[][] {
+export function freeMovesOf(
+  localMoves: readonly ActionInstance[],
+  nodes: readonly string[],
+): ActionInstance[][] {
   const moves = localMoves.filter(
     ({ role, words }) => role === "local" && words.slice(1).every((word) => nodes.includes(word)),
   );
@@ -15,6 +18,6 @@ export function freeMovesOf(localMoves: readonly Move[], nodes: readonly string[
 }
 
 /** Returns null unless the evaluation is that of a free step. */
-export function freeEffectOf({ outcomes }: Evaluation): Effect | null {
+export function freeEffectOf({ outcomes }: DecodedEvaluation): OutcomeEffect | null {
   return outcomes.length === 1 && !isEvent(outcomes[0]) ? outcomes[0] : null;
 }

@@ -2,7 +2,7 @@
 import { EMPTY_LINK } from "../../engine/parts/part-values.ts";
 import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
-import type { Move } from "../system.ts";
+import type { ActionInstance } from "../system.ts";
 import { freeMovesOf } from "./free-steps.ts";
 
 export type Envelope = number;
@@ -12,9 +12,9 @@ const HEAD = -1;
 
 export class Links {
   readonly slots: readonly number[];
-  readonly localMoves: readonly Move[];
+  readonly localMoves: readonly ActionInstance[];
   /** By node; see free-steps.ts. */
-  readonly freeMoves: readonly (readonly Move[])[];
+  readonly freeMoves: readonly (readonly ActionInstance[])[];
   readonly #system: ModelSystem;
   readonly #slotCount: number;
   /** By slot. */
@@ -23,7 +23,7 @@ export class Links {
 
   constructor(system: ModelSystem) {
     const { model, transitions } = system.engine;
-    const slotOf = ({ ordinal }: Move): number => transitions.instances[ordinal].slot;
+    const slotOf = ({ ordinal }: ActionInstance): number => transitions.instances[ordinal].slot;
     this.#system = system;
     this.#slotCount = model.slotCount;
     this.slots = model.variables.flatMap(({ network, slots }) => (network === null ? [] : slots));
@@ -67,7 +67,7 @@ export class Links {
     return parts.messagesIn(parts.kindAt[link], state[link], false).includes(this.messageOf(envelope, state));
   }
 
-  handlersOf(envelope: Envelope, message: number): readonly Move[] {
+  handlersOf(envelope: Envelope, message: number): readonly ActionInstance[] {
     return this.#system.handlersOf(this.linkOf(envelope), message);
   }
 

@@ -21,8 +21,8 @@
  *
  * Cf. Drăgoi and others, "Testing consensus implementations using communication closure", OOPSLA 2020.
  */
-import { changesVariable, type Effect, isEvent } from "../evaluations.ts";
-import { type Move, NO_NODE } from "../system.ts";
+import { changesVariable, isEvent, type OutcomeEffect } from "../evaluations.ts";
+import { type ActionInstance, NO_NODE } from "../system.ts";
 import { freeEffectOf } from "./free-steps.ts";
 import type { Envelope, Links } from "./links.ts";
 import type { Stepping } from "./stepping.ts";
@@ -39,14 +39,14 @@ export interface Deviations {
 }
 
 /** The cuts on the way to a stored state, and the envelopes that it must still deliver. */
-export interface Pending {
+export interface PendingDeliveries {
   readonly cutCount: number;
   /** The envelopes that no action could take so far. */
   readonly refused: readonly Envelope[];
 }
 
 /** Receives the state that `Stepping` has at `depth`. `isLate`: whether the steps to it include a late arrival. */
-type OnSuccessor = (depth: number, pending: Pending, isLate: boolean) => void;
+type OnSuccessor = (depth: number, pending: PendingDeliveries, isLate: boolean) => void;
 
 /** Some protocols never become quiet. After this many steps, the remaining envelopes wait for the next macrostep. */
 const MACROSTEP_STEPS_MAX = 100;
@@ -90,7 +90,7 @@ export class Macrosteps {
    */
   #hearing = EVERY_NODE;
   /** The moves with which the macrostep continues when it is quiet; none unless it is eager. */
-  #freeMoves: readonly Move[] = [];
+  #freeMoves: readonly ActionInstance[] = [];
   /** The number of free moves that were tried, and that number at the last change of a variable. */
   #triedCount = 0;
   #changedAt = 0;
@@ -109,7 +109,7 @@ export class Macrosteps {
   }
 
   /** Reports the successors of the state at depth 0, in an order that depends only on its content and on the arguments. */
-  expand({ cutCount, refused }: Pending, onSuccessor: OnSuccessor): void {
+  expand({ cutCount, refused }: PendingDeliveries, onSuccessor: OnSuccessor): void {
     const stepping = this.#stepping;
     this.#onSuccessor = onSuccessor;
     this.#cutCount = cutCount;
@@ -152,7 +152,7 @@ export class Macrosteps {
    * Whether a free step is meant for one other node. Any other pair has a macrostep that begins with its own
    * step.
    */
-  #namesPair(depth: number, move: Move): boolean {
+  #namesPair(depth: number, move: ActionInstance): boolean {
     if (this.#deviations.audiences !== "pairs" || this.#freeMoves.length === 0 || move.to === move.from)
       return false;
     return freeEffectOf(this.#stepping.evaluate(depth, move, -1)) !== null;
@@ -163,7 +163,7 @@ export class Macrosteps {
     this.#cutOff = ~this.#hearing & EVERY_CUT_NODE;
   }
 
-  #freeMovesAfter(depth: number, move: Move): readonly Move[] {
+  #freeMovesAfter(depth: number, move: ActionInstance): readonly ActionInstance[] {
     const { outcomes } = this.#stepping.evaluate(depth, move, -1);
     const asks = outcomes.some(({ variables, sends }) => variables.length > 0 && sends.length > 0);
     return asks || move.from === NO_NODE ? [] : this.#links.freeMoves[move.from];
@@ -183,7 +183,7 @@ export class Macrosteps {
     return depth;
   }
 
-  #onlyAddsMessage(effect: Effect, depth: number): boolean {
+  #onlyAddsMessage(effect: OutcomeEffect, depth: number): boolean {
     const { variables, sends } = effect;
     if (variables.length > 0 || sends.length === 0 || isEvent(effect) || this.#isCompared(sends[0]))
       return false;
@@ -267,7 +267,14 @@ export class Macrosteps {
   }
 
   /** Follows each outcome of a move. */
-  #take(depth: number, move: Move, message: number, first: number, end: number, takesIdle = false): Delivery {
+  #take(
+    depth: number,
+    move: ActionInstance,
+    message: number,
+    first: number,
+    end: number,
+    takesIdle = false,
+  ): Delivery {
     const stepping = this.#stepping;
     if (!stepping.allowsStep(depth)) return "taken";
     let result: Delivery = "refused";
@@ -288,7 +295,7 @@ export class Macrosteps {
     return result;
   }
 
-  #continueAfter(depth: number, effect: Effect, first: number, end: number): void {
+  #continueAfter(depth: number, effect: OutcomeEffect, first: number, end: number): void {
     const hadEvent = this.#hasEvent;
     const hadFault = this.#hasFault;
     const changedAt = this.#changedAt;

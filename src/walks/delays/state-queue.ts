@@ -1,13 +1,13 @@
 /** A queue of the states that wait for their expansion. It holds them in blocks of words, and frees a block once it is read. */
 import type { Ids } from "../model-steps.ts";
-import type { Pending } from "./macrosteps.ts";
+import type { PendingDeliveries } from "./macrosteps.ts";
 
 const BLOCK_WORDS = 2 ** 12;
 
 /** Three numbers, and the lengths of two lists. */
 const FIXED_WORDS = 5;
 
-export interface QueuedState extends Pending {
+export interface QueuedState extends PendingDeliveries {
   /** The number of the state, in the order of storing. */
   readonly number: number;
   /** The number of steps of the run to the state, and the kinds of its events. */

@@ -1,16 +1,16 @@
 /** Takes and checks the real steps that lead from one stored state to the next. It reuses its states, one for each depth. */
-import { type Effect, type Evaluation, isEvent } from "../evaluations.ts";
+import { type DecodedEvaluation, isEvent, type OutcomeEffect } from "../evaluations.ts";
 import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
-import type { Checked, Move } from "../system.ts";
+import type { ActionInstance, Checked } from "../system.ts";
 import { PassedStates } from "./passed-states.ts";
 
 /** Handlers with several outcomes multiply the macrosteps. The expansion of one state ends after this many steps. */
 const STEPS_MAX = 20_000;
 
 /** A step, before it is looked up among the steps of the system. */
-export interface TakenStep {
-  readonly move: Move;
+export interface UnresolvedStep {
+  readonly move: ActionInstance;
   readonly message: number;
   /** Null if the action has thrown. */
   readonly to: Ids | null;
@@ -19,9 +19,9 @@ export interface TakenStep {
 /** Ends an expansion at a step that fails. */
 export class StepFailed {
   readonly failure: string;
-  readonly steps: readonly TakenStep[];
+  readonly steps: readonly UnresolvedStep[];
 
-  constructor(failure: string, steps: readonly TakenStep[]) {
+  constructor(failure: string, steps: readonly UnresolvedStep[]) {
     this.failure = failure;
     this.steps = steps;
   }
@@ -44,7 +44,7 @@ export class Stepping {
   readonly #passed: PassedStates | null;
   /** By depth: the state after so many steps, and the step that leads from it. */
   readonly #states: Ids[] = [];
-  readonly #moves: Move[] = [];
+  readonly #moves: ActionInstance[] = [];
   readonly #messages: number[] = [];
   readonly #areEvents: boolean[] = [];
   #depthMax = 0;
@@ -81,7 +81,7 @@ export class Stepping {
   }
 
   /** Evaluates a move in the state at `depth`. Throws StepFailed if the action throws. */
-  evaluate(depth: number, move: Move, message: number): Evaluation {
+  evaluate(depth: number, move: ActionInstance, message: number): DecodedEvaluation {
     const from = this.#states[depth];
     const evaluation = this.#system.evaluations.of(from, move, message);
     for (const network of evaluation.networksRead) this.networksRead.add(network);
@@ -92,7 +92,7 @@ export class Stepping {
   }
 
   /** Makes the state at `depth + 1`. Returns false if the outcome is not possible. */
-  apply(depth: number, effect: Effect): boolean {
+  apply(depth: number, effect: OutcomeEffect): boolean {
     if (effect.spendsBudget)
       for (const slot of this.#unspentSlots) if (effect.variables.includes(slot)) return false;
     this.#areEvents[depth] = isEvent(effect);
@@ -100,7 +100,7 @@ export class Stepping {
   }
 
   /** Checks the step that `apply` has made. Returns false if a constraint excludes it. Throws StepFailed. */
-  check(depth: number, move: Move, message: number): boolean {
+  check(depth: number, move: ActionInstance, message: number): boolean {
     this.#moves[depth] = move;
     this.#messages[depth] = message;
     this.stepCount++;
@@ -124,7 +124,7 @@ export class Stepping {
     return this.#areEvents[depth] ? this.#moves[depth].kind : -1;
   }
 
-  stepsTo(depth: number): TakenStep[] {
+  stepsTo(depth: number): UnresolvedStep[] {
     return this.#moves
       .slice(0, depth)
       .map((move, at) => ({ move, message: this.#messages[at], to: this.#states[at + 1].slice() }));

@@ -1,5 +1,5 @@
 /** The plain data that the main thread and the workers exchange for a batch of the bug finder. */
-import type { ParameterValues } from "../../search/bounds/declare.ts";
+import type { ParameterAssignment } from "../../search/bounds/declare.ts";
 import type { FinderMethod, UndelayedCoverage } from "../../search/methods/simulation-result.ts";
 
 /** A batch has at most this many tracks. */
@@ -23,7 +23,7 @@ export interface FinderOrder {
 export interface TrackReport {
   readonly track: number;
   /** The parameters of the track's model. */
-  readonly parameters: ParameterValues;
+  readonly parameters: ParameterAssignment;
   readonly method: FinderMethod;
   readonly walks: number;
   /** The steps of walks, and the states that a search has stored. */

@@ -4,7 +4,7 @@
  * only on its number.
  */
 import type { Random } from "../random.ts";
-import { NO_NODE, type Offer, type Step, type System } from "../system.ts";
+import { type Choice, NO_NODE, type System, type WalkStep } from "../system.ts";
 import { firstStep } from "./events.ts";
 
 /** Every step at the start of a walk is the first of its kind. */
@@ -23,7 +23,7 @@ export class Aim {
     this.#share = random.pick([0, 0, 0.1, 0.3]);
   }
 
-  note<State>(system: System<State>, from: State, step: Step<State>): void {
+  note<State>(system: System<State>, from: State, step: WalkStep<State>): void {
     if (this.#share === 0 || step.isFault) return;
     this.#stepCount++;
     for (const { kind, node } of system.traitsOf?.(from, step) ?? []) {
@@ -34,7 +34,7 @@ export class Aim {
   }
 
   /** Returns a fault of the node that has just met a rare step; null if there is none. */
-  fault<State>(system: System<State>, state: State, offers: readonly Offer[]): Step<State> | null {
+  fault<State>(system: System<State>, state: State, offers: readonly Choice[]): WalkStep<State> | null {
     const target = this.#target;
     if (target === NO_NODE) return null;
     this.#target = NO_NODE;

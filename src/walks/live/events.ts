@@ -7,7 +7,7 @@
  */
 import { groups } from "../../base/maps.ts";
 import type { Random } from "../random.ts";
-import { type Move, NO_NODE, type Offer, type Step, type System } from "../system.ts";
+import { type ActionInstance, type Choice, NO_NODE, type System, type WalkStep } from "../system.ts";
 
 /** The weight of a kind that a walk leaves out. It is taken if little else is enabled. */
 const LEFT_OUT = 0.003;
@@ -19,7 +19,7 @@ const UNLIMITED = 2;
 const BURST = 0.3;
 const BURST_BUDGET_MAX = 3;
 
-export class Events {
+export class LiveEventChooser {
   readonly #random: Random;
   /** A kind with at least this budget is never left out. A fault needs twice as much. */
   readonly #routineBudget: number;
@@ -32,7 +32,7 @@ export class Events {
   #nextKind: number | null = null;
   #count = 0;
   /** The last offers, and their groups by kind. The offers of events seldom change. */
-  #grouped: { readonly offers: readonly Offer[]; readonly kinds: readonly Offer[][] } = {
+  #grouped: { readonly offers: readonly Choice[]; readonly kinds: readonly Choice[][] } = {
     offers: [],
     kinds: [],
   };
@@ -42,7 +42,7 @@ export class Events {
     this.#routineBudget = random.pick([3, 10, 10]);
   }
 
-  next<State>(system: System<State>, state: State, offers: readonly Offer[]): Step<State> | null {
+  next<State>(system: System<State>, state: State, offers: readonly Choice[]): WalkStep<State> | null {
     const repeats = this.#nextKind === null ? [] : offers.filter(({ move }) => move.kind === this.#nextKind);
     const step = this.#stepOf(system, state, repeats) ?? this.#ofDrawnKind(system, state, offers);
     if (step === null) return null;
@@ -51,7 +51,11 @@ export class Events {
     return step;
   }
 
-  #ofDrawnKind<State>(system: System<State>, state: State, offers: readonly Offer[]): Step<State> | null {
+  #ofDrawnKind<State>(
+    system: System<State>,
+    state: State,
+    offers: readonly Choice[],
+  ): WalkStep<State> | null {
     const kinds = this.#kindsOf(offers);
     const weights = kinds.map(([{ move }]) => this.#weights[move.kind] ?? 1);
     for (let at = this.#random.index(weights); at >= 0; at = this.#random.index(weights)) {
@@ -63,7 +67,7 @@ export class Events {
     return null;
   }
 
-  #kindsOf(offers: readonly Offer[]): readonly Offer[][] {
+  #kindsOf(offers: readonly Choice[]): readonly Choice[][] {
     const old = this.#grouped.offers;
     if (old.length !== offers.length || offers.some((offer, at) => offer !== old[at]))
       this.#grouped = { offers, kinds: groups(offers, ({ move }) => move.kind) };
@@ -71,7 +75,7 @@ export class Events {
   }
 
   /** Gives the kind of the offers its weight, if it has none and is enabled. Returns whether it did. */
-  #weighs<State>(system: System<State>, state: State, offers: readonly Offer[]): boolean {
+  #weighs<State>(system: System<State>, state: State, offers: readonly Choice[]): boolean {
     const [{ move }] = offers;
     if (this.#weights[move.kind] !== undefined) return false;
     for (const offer of offers) {
@@ -84,16 +88,16 @@ export class Events {
     return false;
   }
 
-  #drawWeight({ role }: Move, budget: number): number {
+  #drawWeight({ role }: ActionInstance, budget: number): number {
     if (budget === Number.POSITIVE_INFINITY) return UNLIMITED;
     const share = Math.min(1, budget / this.#routineBudget / (role === "fault" ? 2 : 1));
     return this.#random.chance(share) ? Math.sqrt(share) * 2 ** (2 * this.#random.fraction() - 1) : LEFT_OUT;
   }
 
   /** Nodes often take turns, so that each follower gets a timeout, and an old and a new leader both get requests. */
-  #stepOf<State>(system: System<State>, state: State, offers: readonly Offer[]): Step<State> | null {
+  #stepOf<State>(system: System<State>, state: State, offers: readonly Choice[]): WalkStep<State> | null {
     const ordered = this.#random.shuffled(offers);
-    const takenAt = ({ move }: Offer): number => this.#takenAt[move.ordinal] ?? 0;
+    const takenAt = ({ move }: Choice): number => this.#takenAt[move.ordinal] ?? 0;
     if (this.#random.chance(0.7)) ordered.sort((a, b) => takenAt(a) - takenAt(b));
     const step = firstStep(system, state, ordered, this.#random);
     if (step !== null) this.#takenAt[step.offer.move.ordinal] = ++this.#count;
@@ -105,9 +109,9 @@ export class Events {
 export function firstStep<State>(
   system: System<State>,
   state: State,
-  offers: readonly Offer[],
+  offers: readonly Choice[],
   random: Random,
-): Step<State> | null {
+): WalkStep<State> | null {
   for (const offer of offers) {
     const steps = system.steps(state, offer);
     if (steps.length > 0) return random.pick(steps);

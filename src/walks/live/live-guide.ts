@@ -3,16 +3,16 @@ import { RuleError } from "../../spec/errors.ts";
 import { guideOf } from "../guide.ts";
 import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
-import type { Path, Step } from "../system.ts";
+import type { WalkStep, WalkTrace } from "../system.ts";
 import { type LiveState, looksSame } from "./live-state.ts";
 import type { LiveOffer } from "./live-steps.ts";
 import type { LiveSystem } from "./live-system.ts";
 
 /** `system` runs on another driver process. Throws a RuleError if the path takes another course there. */
-export function guideOfLivePath(live: LiveSystem, path: Path<LiveState>, system: ModelSystem): string {
+export function guideOfLivePath(live: LiveSystem, path: WalkTrace<LiveState>, system: ModelSystem): string {
   const start = system.starts.findIndex((ids) => matches(system, ids, live.starts[path.start]));
   if (start === -1) throw notRepeated(path, "its initial state");
-  const steps: Step<Ids>[] = [];
+  const steps: WalkStep<Ids>[] = [];
   for (const [at, { offer, to, threw }] of path.steps.entries()) {
     const from = steps.at(-1)?.to ?? system.starts[start];
     const step = stepsOf(system, from, offer as LiveOffer).find(
@@ -26,7 +26,7 @@ export function guideOfLivePath(live: LiveSystem, path: Path<LiveState>, system:
   return guideOf(system, { start, steps, failure: path.failure });
 }
 
-function stepsOf(system: ModelSystem, from: Ids, { move, received }: LiveOffer): readonly Step<Ids>[] {
+function stepsOf(system: ModelSystem, from: Ids, { move, received }: LiveOffer): readonly WalkStep<Ids>[] {
   const { parts, model } = system.engine;
   const { receive } = model.actions[move.kind];
   system.makeRoom();
@@ -39,7 +39,7 @@ function matches({ engine }: ModelSystem, ids: Ids, { parts }: LiveState): boole
   return engine.transitions.values.all(ids).every((part, slot) => looksSame(part, parts[slot]));
 }
 
-function notRepeated({ failure }: Path<LiveState>, what: string): RuleError {
+function notRepeated({ failure }: WalkTrace<LiveState>, what: string): RuleError {
   return new RuleError(
     `${failure} failed in a random walk, but ${what} differed in another driver process; the driver is not deterministic, its reset keeps some state, or its digest omits some`,
   );

@@ -10,12 +10,12 @@
 import type { LiveLibrary } from "../../spec/model/implementation.ts";
 import type { Random } from "../random.ts";
 import { Shrinker } from "../shrink.ts";
-import type { Move, Offer, Path, System } from "../system.ts";
+import type { ActionInstance, Choice, System, WalkTrace } from "../system.ts";
 import type { LiveState } from "./live-state.ts";
 import type { LiveOffer, LiveStep } from "./live-steps.ts";
 import { MessageOrigins } from "./message-origins.ts";
 
-type LivePath = Path<LiveState>;
+type LivePath = WalkTrace<LiveState>;
 
 /** The limit on the steps of all deletions, for each step of the failing walk. */
 const WORK_PER_STEP = 40;
@@ -59,7 +59,7 @@ export class LiveShrinker {
   }
 
   /** Tries to replace each input that is not routine by a routine one of its nodes, as a timeout may replace a restart. */
-  replaceSteps(isRoutine: (move: Move) => boolean): void {
+  replaceSteps(isRoutine: (move: ActionInstance) => boolean): void {
     this.#cuttingCostlySteps(() => this.#replaceInputs(isRoutine));
   }
 
@@ -92,7 +92,7 @@ export class LiveShrinker {
     }
   }
 
-  #replaceInputs(isRoutine: (move: Move) => boolean): void {
+  #replaceInputs(isRoutine: (move: ActionInstance) => boolean): void {
     const routine = this.#system.moves.filter((move) => move.role !== "delivery" && isRoutine(move));
     const before = this.#best;
     for (let at = before.steps.length - 2; at >= 0; at = Math.min(at, this.#best.steps.length - 1) - 1) {
@@ -155,7 +155,7 @@ export class LiveShrinker {
     return this.#keeps(this.#followed(steps.slice(0, first), rest, matching));
   }
 
-  #tryReplacing(at: number, move: Move): boolean {
+  #tryReplacing(at: number, move: ActionInstance): boolean {
     if (this.#isOver) return false;
     const { steps } = this.#best;
     const other = { offer: { move, message: -1, content: 0 }, outcome: 0 };
@@ -169,7 +169,7 @@ export class LiveShrinker {
   }
 
   /** Returns null if the step was cut short. */
-  #outcomesOf(state: LiveState, offer: Offer): readonly LiveStep[] | null {
+  #outcomesOf(state: LiveState, offer: Choice): readonly LiveStep[] | null {
     const take = (): readonly LiveStep[] => this.#system.steps(state, offer);
     const mayCut = this.#verified?.steps.at(-1)?.offer.move.kind === offer.move.kind;
     return mayCut ? this.#library.limitedTo(CUT_COMMANDS, take) : take();
@@ -208,14 +208,14 @@ export class LiveShrinker {
   }
 }
 
-function closestOffer(offers: readonly Offer[], old: Offer, matching: Matching): Offer | undefined {
+function closestOffer(offers: readonly Choice[], old: Choice, matching: Matching): Choice | undefined {
   const same = offers.find(({ content }) => content === old.content);
   if (same !== undefined || matching === "exact") return same;
   return offers.find((offer) => messageType(offer) === messageType(old)) ?? offers.at(0);
 }
 
 /** Returns null if the offer receives no message, or one without a type. */
-export function messageType(offer: Offer): string | null {
+export function messageType(offer: Choice): string | null {
   const type = ((offer as LiveOffer).received as { readonly type?: unknown } | null | undefined)?.type;
   return typeof type === "string" ? type : null;
 }

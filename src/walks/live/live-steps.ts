@@ -23,11 +23,11 @@ import type { Operation } from "../../spec/state/made.ts";
 import { Disabled } from "../../spec/state/state-variable.ts";
 import { HIDDEN } from "../../spec/values/value.ts";
 import { moveOf, nodeNames } from "../model-steps.ts";
-import type { Move, Offer, Step } from "../system.ts";
+import type { ActionInstance, Choice, WalkStep } from "../system.ts";
 import { holdsNode, isOfLibrary, type LiveState, nextState } from "./live-state.ts";
 import { MemoizedCall } from "./memoized-call.ts";
 
-export interface LiveOffer extends Offer {
+export interface LiveOffer extends Choice {
   /** The message itself; null if the move receives none. */
   readonly received: unknown;
   readonly memory: OfferMemory;
@@ -64,13 +64,13 @@ function isDisabled({ outcomes, error }: ActionResult): boolean {
 }
 
 /** A message in a network. Only those of the library have the hidden field. */
-export interface SentMessage {
+export interface LiveMessage {
   readonly to: unknown;
   readonly type?: unknown;
   readonly [HIDDEN]?: string;
 }
 
-export interface LiveStep extends Step<LiveState> {
+export interface LiveStep extends WalkStep<LiveState> {
   /** The action and its arguments, if a step property sees that action. */
   readonly label?: SeenStep | null;
   /** The text of the error, if the action threw. */
@@ -78,18 +78,18 @@ export interface LiveStep extends Step<LiveState> {
   /** The number of commands that the action gave the library; absent if it threw. */
   readonly commands?: number;
   /** The messages that the action sent; absent if it threw. */
-  readonly sent?: readonly SentMessage[];
+  readonly sent?: readonly LiveMessage[];
 }
 
 export class LiveSteps {
   readonly nodes: readonly string[];
-  readonly moves: readonly Move[];
+  readonly moves: readonly ActionInstance[];
   readonly stepper: Stepper;
   readonly #library: LiveLibrary;
   /** By move. */
   readonly #offers: readonly KnownOffers[];
   /** The moves in their order. Neighbours without a link share an array, because their offers never change. */
-  readonly #runs: readonly (readonly Move[])[];
+  readonly #runs: readonly (readonly ActionInstance[])[];
   /** By run, for the runs without a link. */
   readonly #fixedOffers: (readonly LiveOffer[])[] = [];
   /** By kind: the slot of a budget that the kind was seen to spend. */
@@ -106,7 +106,7 @@ export class LiveSteps {
     this.#runs = runsOf(this.moves, ({ ordinal }) => this.#offers[ordinal].slot < 0);
   }
 
-  offersOf({ parts }: LiveState, move: Move): readonly LiveOffer[] {
+  offersOf({ parts }: LiveState, move: ActionInstance): readonly LiveOffer[] {
     const known = this.#offers[move.ordinal];
     const link = known.slot < 0 ? null : parts[known.slot];
     if (known.link !== link) {
@@ -126,16 +126,16 @@ export class LiveSteps {
     return known.offers;
   }
 
-  offers(state: LiveState): Offer[] {
+  offers(state: LiveState): Choice[] {
     const byRun = this.#runs.map((moves, at) => {
       if (moves.length === 1) return this.offersOf(state, moves[0]);
       this.#fixedOffers[at] ??= moves.flatMap((move) => this.offersOf(state, move));
       return this.#fixedOffers[at];
     });
-    return ([] as Offer[]).concat(...byRun);
+    return ([] as Choice[]).concat(...byRun);
   }
 
-  steps(state: LiveState, offer: Offer): readonly LiveStep[] {
+  steps(state: LiveState, offer: Choice): readonly LiveStep[] {
     if (this.lacksBudget(state, offer)) return [];
     const { role, from, to, kind } = offer.move;
     const node = role === "delivery" ? to : from;
@@ -165,7 +165,7 @@ export class LiveSteps {
         threw: false,
         label,
         commands: this.#library.commandCount - commandCount,
-        sent: operations.filter(({ code }) => code === "send").map(({ operand }) => operand as SentMessage),
+        sent: operations.filter(({ code }) => code === "send").map(({ operand }) => operand as LiveMessage),
       });
     }
     return steps;
@@ -176,7 +176,7 @@ export class LiveSteps {
     return null;
   }
 
-  budgetOf(state: LiveState, offer: Offer): number | null {
+  budgetOf(state: LiveState, offer: Choice): number | null {
     const spent = this.#spendingsOf(state, offer as LiveOffer).at(0);
     if (spent === undefined) return null;
     return spent.at(0)?.kind.limit ?? Number.POSITIVE_INFINITY;
@@ -218,7 +218,7 @@ export class LiveSteps {
   }
 
   /** An empty budget disables a step only after the action has run, so this asks a dry run. */
-  lacksBudget(state: LiveState, offer: Offer): boolean {
+  lacksBudget(state: LiveState, offer: Choice): boolean {
     const budget = this.#budgets[offer.move.kind];
     if (budget === undefined || state.parts[budget] !== 0) return false;
     const spendings = this.#spendingsOf(state, offer as LiveOffer);

@@ -1,6 +1,6 @@
 /** One worker's walks on a model with a real library. */
 import type { LiveLibrary } from "../../spec/model/implementation.ts";
-import type { Route, WalkBatch } from "../batch.ts";
+import type { GuidedSearchInput, WalkBatch } from "../batch.ts";
 import { Examiner } from "../causes/examiner.ts";
 import { Ration } from "../causes/ration.ts";
 import type { CausedFailure, KnownCauses } from "../causes/traced.ts";
@@ -8,8 +8,8 @@ import { engineMemory } from "../model-subject.ts";
 import { keepMessages, ModelSystem, type ModelSystemOptions } from "../model-system.ts";
 import type { Random } from "../random.ts";
 import { MixedSchedule } from "../schedule.ts";
-import type { ExaminedWalk, Examining, Shrinking, Subject, WalkerSetup } from "../subject.ts";
-import type { Path } from "../system.ts";
+import type { ExaminedWalk, Examining, Shrinking, WalkedModel, WalkerSetup } from "../subject.ts";
+import type { WalkTrace } from "../system.ts";
 import type { Schedule } from "../walk.ts";
 import { guideOfLivePath } from "./live-guide.ts";
 import { LiveShrinker } from "./live-shrinker.ts";
@@ -26,7 +26,7 @@ const STATES_MAX = 5_000;
 /** Walks that stay fresh for this many steps are not on a small model, so they continue until the time limit. */
 const STALE_STEPS_MAX = 30_000;
 
-export class LiveSubject implements Subject<LiveState> {
+export class LiveSubject implements WalkedModel<LiveState> {
   readonly varied = {};
   readonly staleStepsMax = STALE_STEPS_MAX;
   readonly #setup: WalkerSetup;
@@ -75,11 +75,11 @@ export class LiveSubject implements Subject<LiveState> {
     return random.chance(MIXED_SHARE) ? new MixedSchedule(random) : new OutageSchedule(random);
   }
 
-  examine(path: Path<LiveState>, examining: Examining): ExaminedWalk | null {
+  examine(path: WalkTrace<LiveState>, examining: Examining): ExaminedWalk | null {
     return this.#examiner?.examine(path, examining) ?? null;
   }
 
-  shrink(path: Path<LiveState>, shrinking: Shrinking): void {
+  shrink(path: WalkTrace<LiveState>, shrinking: Shrinking): void {
     const { random, mustStop, onRoute } = shrinking;
     if (this.#examiner !== null)
       return this.#examiner.finish(shrinking, (best, caused) => onRoute({ ...this.#routeOf(best), caused }));
@@ -93,7 +93,7 @@ export class LiveSubject implements Subject<LiveState> {
     }
   }
 
-  #routeOf(path: Path<LiveState>): Route {
+  #routeOf(path: WalkTrace<LiveState>): GuidedSearchInput {
     const { given, options, keepsIgnored } = this.#setup;
     given.model.driverHooks!.endWalks();
     // A known property may fail again, for another cause, in a stuttering step.

@@ -4,7 +4,7 @@
  */
 import { hash } from "immutable";
 import { cached } from "../../base/maps.ts";
-import { type Question, supposing } from "../../engine/evaluation/evaluate-spec.ts";
+import { type SpecPredicate, supposing } from "../../engine/evaluation/evaluate-spec.ts";
 import { productOf } from "../../engine/evaluation/instances.ts";
 import { avalanche } from "../../engine/parts/words.ts";
 import type { Parts } from "../../engine/step/stepper.ts";
@@ -15,7 +15,7 @@ import { stutteringRule } from "../../spec/model/stuttering.ts";
 import { HIDDEN } from "../../spec/values/value.ts";
 import { failureName, NO_CRASH, warningsOf } from "../failure-names.ts";
 import { DEADLOCK, type ModelSystemOptions } from "../model-system.ts";
-import type { Checked, Offer, Trait, WalkedSystem } from "../system.ts";
+import type { Checked, Choice, Trait, WalkedSystem } from "../system.ts";
 import { CheckedStep } from "./checked-step.ts";
 import { isOfLibrary, type LiveState } from "./live-state.ts";
 import { type LiveOffer, type LiveStep, LiveSteps } from "./live-steps.ts";
@@ -23,7 +23,7 @@ import { RepeatedQuestion } from "./repeated-question.ts";
 import { changeTrait, messageTrait } from "./traits.ts";
 
 interface LiveCheck {
-  readonly question: Question;
+  readonly question: SpecPredicate;
   readonly instances: readonly RepeatedQuestion[];
 }
 
@@ -91,7 +91,7 @@ export class LiveSystem extends LiveSteps implements WalkedSystem<LiveState> {
   }
 
   traitsOf(from: LiveState, step: LiveStep): Trait[] {
-    const received = (offer: Offer): unknown => (offer as LiveOffer).received;
+    const received = (offer: Choice): unknown => (offer as LiveOffer).received;
     const waiting = this.moves.filter(({ role, from }) => role === "delivery" && from === step.node);
     return [
       changeTrait(from, step, received(step.offer)),
@@ -182,7 +182,7 @@ function allHold(instances: readonly RepeatedQuestion[], label: SeenStep | null)
 function checksOf(
   model: Model,
   { properties, known }: ModelSystemOptions,
-  instanceOf: (question: Question, bound: Record<string, unknown>) => RepeatedQuestion,
+  instanceOf: (question: SpecPredicate, bound: Record<string, unknown>) => RepeatedQuestion,
 ): LiveCheck[] {
   const checked = model
     .checkedProperties(properties)
@@ -190,8 +190,8 @@ function checksOf(
       ({ kind, expected }) => kind === "invariant" || kind === "step" || (kind === "reachable" && expected),
     );
   const questions = [
-    ...model.constraints.map((of): Question => ({ kind: "constraint", of })),
-    ...[...checked, ...warningsOf(model, properties)].map((of): Question => ({ kind: of.kind, of })),
+    ...model.constraints.map((of): SpecPredicate => ({ kind: "constraint", of })),
+    ...[...checked, ...warningsOf(model, properties)].map((of): SpecPredicate => ({ kind: of.kind, of })),
   ];
   return questions
     .filter(({ of }) => !known.includes(of.name))

@@ -57,16 +57,16 @@ class Branch<Result> implements Read {
 }
 
 /** `before` and `after` are the two states of a step. Only a step property reads `after`. */
-export type SpecCall<Result> = (before: PartAt, after: PartAt) => Result;
+export type StepFunction<Result> = (before: PartAt, after: PartAt) => Result;
 
 export class MemoizedCall<Result> {
   readonly #library: LiveLibrary;
-  readonly #call: SpecCall<Result>;
+  readonly #call: StepFunction<Result>;
   readonly #isKept: (result: Result) => boolean;
   #root: Tree<Result> | undefined;
 
   /** A result for which `isKept` is false is not stored. */
-  constructor(library: LiveLibrary, call: SpecCall<Result>, isKept = (_: Result): boolean => true) {
+  constructor(library: LiveLibrary, call: StepFunction<Result>, isKept = (_: Result): boolean => true) {
     this.#library = library;
     this.#call = call;
     this.#isKept = isKept;

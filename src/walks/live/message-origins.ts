@@ -3,8 +3,8 @@
  * other terms. Their content then matches nothing, but the same steps still send them.
  */
 import { HIDDEN } from "../../spec/values/value.ts";
-import type { Offer } from "../system.ts";
-import type { LiveOffer, LiveStep, SentMessage } from "./live-steps.ts";
+import type { Choice } from "../system.ts";
+import type { LiveMessage, LiveOffer, LiveStep } from "./live-steps.ts";
 
 /** A message is the one with this `rank` among those of its type that `sender` sent to its receiver. */
 interface Origin {
@@ -12,13 +12,13 @@ interface Origin {
   readonly rank: number;
 }
 
-function siblingsOf(message: SentMessage, { sent = [] }: LiveStep): SentMessage[] {
+function siblingsOf(message: LiveMessage, { sent = [] }: LiveStep): LiveMessage[] {
   return sent.filter(({ to, type }) => to === message.to && type === message.type);
 }
 
 /** The hidden field has the sender, the receiver and the whole content. */
-function isSame(one: SentMessage, other: unknown): boolean {
-  return one[HIDDEN] === (other as SentMessage | null)?.[HIDDEN];
+function isSame(one: LiveMessage, other: unknown): boolean {
+  return one[HIDDEN] === (other as LiveMessage | null)?.[HIDDEN];
 }
 
 /** Follows the messages of one path while its steps are repeated with changes. */
@@ -38,8 +38,8 @@ export class MessageOrigins {
   }
 
   /** Returns the offer with the message that has taken the place of the one which `old` received, if there is one. */
-  offerFor(old: Pick<LiveStep, "offer">, offers: readonly Offer[]): Offer | undefined {
-    const received = (old.offer as LiveOffer).received as SentMessage | null | undefined;
+  offerFor(old: Pick<LiveStep, "offer">, offers: readonly Choice[]): Choice | undefined {
+    const received = (old.offer as LiveOffer).received as LiveMessage | null | undefined;
     if (received?.[HIDDEN] === undefined) return undefined;
     const origin = this.#originOf(received, this.#steps.indexOf(old as LiveStep));
     const sender = origin && this.#repeated.get(origin.sender);
@@ -48,7 +48,7 @@ export class MessageOrigins {
   }
 
   /** Of several steps that sent equal messages, the last one before the delivery counts. */
-  #originOf(received: SentMessage, deliveredAt: number): Origin | null {
+  #originOf(received: LiveMessage, deliveredAt: number): Origin | null {
     for (let at = deliveredAt - 1; at >= 0; at--) {
       const sender = this.#steps[at];
       const rank = siblingsOf(received, sender).findIndex((one) => isSame(one, received));

@@ -5,10 +5,10 @@
  */
 import { drawHold, type Hold } from "../holds.ts";
 import { drawnFor, type Random } from "../random.ts";
-import { NO_NODE, type Offer, type Step, type System } from "../system.ts";
+import { type Choice, NO_NODE, type System, type WalkStep } from "../system.ts";
 import type { Schedule } from "../walk.ts";
 import { Aim } from "./aim.ts";
-import { Events, firstStep } from "./events.ts";
+import { firstStep, LiveEventChooser } from "./events.ts";
 
 /** A part of a walk with one hold. It ends after its events and then its deliveries, or when no message is left. */
 export interface Stretch {
@@ -48,7 +48,7 @@ export function drawOutage(random: Random, node: number, nodeCount: number): Str
 
 export class OutageSchedule implements Schedule {
   readonly #random: Random;
-  readonly #events: Events;
+  readonly #events: LiveEventChooser;
   readonly #aim: Aim;
   /** The probability of an event while a message could be delivered. */
   readonly #haste: number;
@@ -68,7 +68,7 @@ export class OutageSchedule implements Schedule {
 
   constructor(random: Random) {
     this.#random = random;
-    this.#events = new Events(random);
+    this.#events = new LiveEventChooser(random);
     this.#haste = random.pick([0.01, 0.01, 0.05, 0.2]);
     this.#late = random.pick([0, 0, 0, 0.05]);
     this.#seniority = random.pick([0, 0.9, 0.9]);
@@ -77,7 +77,7 @@ export class OutageSchedule implements Schedule {
     this.#aim = new Aim(random);
   }
 
-  next<State>(system: System<State>, state: State): Step<State> | null {
+  next<State>(system: System<State>, state: State): WalkStep<State> | null {
     const offers = system.offers(state);
     const messages = offers.filter(({ move }) => move.role === "delivery");
     for (const key of messages.map(keyOf))
@@ -93,11 +93,11 @@ export class OutageSchedule implements Schedule {
     return step;
   }
 
-  #isHeld(offer: Offer): boolean {
+  #isHeld(offer: Choice): boolean {
     return this.#stretches[0].hold(offer) || drawnFor(this.#salt, offer.content) < this.#late;
   }
 
-  #isOver(messages: readonly Offer[]): boolean {
+  #isOver(messages: readonly Choice[]): boolean {
     const [stretch] = this.#stretches;
     return (
       stretch.events <= 0 && (stretch.deliveries-- <= 0 || messages.every((offer) => this.#isHeld(offer)))
@@ -118,9 +118,9 @@ export class OutageSchedule implements Schedule {
     if (random.chance(0.8)) this.#stretches.push(drawCalm(random, 1));
   }
 
-  #delivery<State>(system: System<State>, state: State, offers: readonly Offer[]): Step<State> | null {
+  #delivery<State>(system: System<State>, state: State, offers: readonly Choice[]): WalkStep<State> | null {
     const ordered = this.#random.shuffled(offers);
-    const arrival = (offer: Offer): number => this.#arrivals.get(keyOf(offer))!;
+    const arrival = (offer: Choice): number => this.#arrivals.get(keyOf(offer))!;
     if (this.#random.chance(this.#seniority)) ordered.sort((a, b) => arrival(a) - arrival(b));
     const step = firstStep(system, state, ordered, this.#random);
     if (step === null) return null;
@@ -131,7 +131,7 @@ export class OutageSchedule implements Schedule {
     return step;
   }
 
-  #event<State>(system: System<State>, state: State, offers: readonly Offer[]): Step<State> | null {
+  #event<State>(system: System<State>, state: State, offers: readonly Choice[]): WalkStep<State> | null {
     const step = this.#events.next(
       system,
       state,
@@ -144,6 +144,6 @@ export class OutageSchedule implements Schedule {
   }
 }
 
-function keyOf({ move, content }: Offer): number {
+function keyOf({ move, content }: Choice): number {
   return content + move.ordinal;
 }

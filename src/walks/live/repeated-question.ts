@@ -2,7 +2,7 @@
  * One instance of a property. Its answer stands until a slot that it reads changes. It is then looked up by the fields
  * that it reads, and evaluated only if those have new values.
  */
-import { ask, type Question } from "../../engine/evaluation/evaluate-spec.ts";
+import { ask, type SpecPredicate } from "../../engine/evaluation/evaluate-spec.ts";
 import { readerOf } from "../../engine/step/stepper.ts";
 import type { LiveLibrary } from "../../spec/model/implementation.ts";
 import { type SeenStep, seesAction, withStep } from "../../spec/model/sees.ts";
@@ -10,7 +10,7 @@ import type { CheckedState, CheckedStep, SlotReader } from "./checked-step.ts";
 import { MemoizedCall } from "./memoized-call.ts";
 
 export class RepeatedQuestion implements SlotReader {
-  readonly #question: Question;
+  readonly #question: SpecPredicate;
   readonly #bound: Record<string, unknown>;
   /** Only a step property reads two states. */
   readonly #first: CheckedState;
@@ -18,7 +18,12 @@ export class RepeatedQuestion implements SlotReader {
   readonly #answers: MemoizedCall<boolean | Error>;
   #answer: boolean | Error | null = null;
 
-  constructor(question: Question, bound: Record<string, unknown>, step: CheckedStep, library: LiveLibrary) {
+  constructor(
+    question: SpecPredicate,
+    bound: Record<string, unknown>,
+    step: CheckedStep,
+    library: LiveLibrary,
+  ) {
     this.#question = question;
     this.#bound = bound;
     this.#first = question.kind === "step" ? step.before : step.after;

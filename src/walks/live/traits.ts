@@ -1,11 +1,15 @@
 /** Tells the steps of a library apart by what they do, without knowing its protocol. */
 import { is } from "immutable";
 import { HIDDEN } from "../../spec/values/value.ts";
-import type { Offer, Step, Trait } from "../system.ts";
+import type { Choice, Trait, WalkStep } from "../system.ts";
 import { isOfLibrary, type LiveState } from "./live-state.ts";
 
 /** Returns the step's action or type of message, together with the fields that it has changed in its node's view. */
-export function changeTrait(from: LiveState, { offer, to, node }: Step<LiveState>, received: unknown): Trait {
+export function changeTrait(
+  from: LiveState,
+  { offer, to, node }: WalkStep<LiveState>,
+  received: unknown,
+): Trait {
   const slot = to.shown.findIndex((part, at) => part !== from.shown[at] && isOfLibrary(part));
   const [before, after] = [from.shown[slot], to.shown[slot]];
   const fields =
@@ -16,10 +20,10 @@ export function changeTrait(from: LiveState, { offer, to, node }: Step<LiveState
 }
 
 /** Returns the type of a message in flight. A fault at its receiver can still affect the delivery. */
-export function messageTrait(offer: Offer, received: unknown): Trait {
+export function messageTrait(offer: Choice, received: unknown): Trait {
   return { kind: nameOf(offer, received), node: offer.move.to };
 }
 
-function nameOf({ move }: Offer, received: unknown): string {
+function nameOf({ move }: Choice, received: unknown): string {
   return isOfLibrary(received) ? String(received.type) : move.words[0];
 }

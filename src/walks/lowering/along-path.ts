@@ -4,11 +4,11 @@ import type { SizedModel } from "../../search/bounds/declare.ts";
 import { SpecError } from "../../spec/errors.ts";
 import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
-import { Follower, planOf } from "../plan.ts";
+import { PlanFollower, planOf } from "../plan.ts";
 import type { Random } from "../random.ts";
 import { MixedSchedule } from "../schedule.ts";
 import { Shrinker } from "../shrink.ts";
-import type { Path } from "../system.ts";
+import type { WalkTrace } from "../system.ts";
 import type { VariedModels } from "../varied-models.ts";
 import { walk } from "../walk.ts";
 import { lowestLimits } from "./lowest-limits.ts";
@@ -22,10 +22,10 @@ const WALK_STEPS_MAX = 20_000;
 export interface Reproduced {
   readonly sized: SizedModel;
   readonly system: ModelSystem;
-  readonly path: Path<Ids>;
+  readonly path: WalkTrace<Ids>;
 }
 
-export interface Lowering {
+export interface LoweringContext {
   readonly systemOf: (sized: SizedModel) => ModelSystem;
   readonly random: Random;
   readonly depthMax: number;
@@ -35,7 +35,7 @@ export interface Lowering {
 export function withSmallestParameters(
   found: Reproduced,
   space: VariedModels,
-  lowering: Lowering,
+  lowering: LoweringContext,
 ): Reproduced {
   const { random, mustStop } = lowering;
   let best = space.sizing.reduce((smaller, name) => withFewestNodes(smaller, name, space, lowering), found);
@@ -44,7 +44,11 @@ export function withSmallestParameters(
 }
 
 /** Lowers the parameters of budgets and bounds as far as the path allows. */
-export function withLowestLimits(found: Reproduced, space: VariedModels, lowering: Lowering): Reproduced {
+export function withLowestLimits(
+  found: Reproduced,
+  space: VariedModels,
+  lowering: LoweringContext,
+): Reproduced {
   return lowestLimits(found, space, (sized, best) => reproducedIn(sized, best, lowering));
 }
 
@@ -53,7 +57,7 @@ function withFewestNodes(
   found: Reproduced,
   name: string,
   space: VariedModels,
-  lowering: Lowering,
+  lowering: LoweringContext,
 ): Reproduced {
   for (let count = space.lowest(name); count < Number(found.sized.parameters[name]); count++) {
     const sized = space.with(found.sized, name, count);
@@ -69,7 +73,7 @@ function withFewestNodes(
 /** Returns null if a walk cannot start in the model, for example because a property fails during `m.startAfter`. */
 export function startableSystem(
   sized: SizedModel | null,
-  { systemOf, mustStop }: Lowering,
+  { systemOf, mustStop }: LoweringContext,
 ): ModelSystem | null {
   if (sized === null || mustStop()) return null;
   try {
@@ -85,12 +89,12 @@ export function startableSystem(
 export function reproducedIn(
   sized: SizedModel | null,
   found: Reproduced,
-  lowering: Lowering,
+  lowering: LoweringContext,
 ): Reproduced | null {
   const { random, mustStop } = lowering;
   const system = startableSystem(sized, lowering);
   if (sized === null || system === null) return null;
-  const follower = new Follower(system, random);
+  const follower = new PlanFollower(system, random);
   const { nodes } = found.system;
   const tries = system.nodes.length < nodes.length ? RENAMINGS_MAX : 1;
   const names = [...nodes];
@@ -114,7 +118,7 @@ export function foundByWalks(
   sized: SizedModel | null,
   failure: string,
   stepsMax: number,
-  lowering: Lowering,
+  lowering: LoweringContext,
 ): Reproduced | null {
   const { random, depthMax, mustStop } = lowering;
   const system = startableSystem(sized, lowering);

@@ -22,7 +22,7 @@ import type { VariedModels } from "../varied-models.ts";
 import { Allowance, COST } from "./allowance.ts";
 import {
   foundByWalks,
-  type Lowering,
+  type LoweringContext,
   type Reproduced,
   startableSystem,
   withLowestLimits,
@@ -99,7 +99,7 @@ export class Probes {
     const { space, violation } = this.#setup;
     if (violation.kind === "temporal") return null;
     const systems = "system" in this.#known ? [this.#known.system] : [];
-    const lowering: Lowering = {
+    const lowering: LoweringContext = {
       systemOf: (other) => {
         systems.push(this.#systemOf(other));
         return systems.at(-1)!;
@@ -109,7 +109,10 @@ export class Probes {
       mustStop: () => systems.some(({ engine }) => engine.parts.fill > FILL_MAX),
     };
     const stepCount = (): number => systems.reduce((sum, system) => sum + system.stepCount, 0);
-    const metered = (cost: number, seek: (limited: Lowering) => Reproduced | null): Reproduced | null => {
+    const metered = (
+      cost: number,
+      seek: (limited: LoweringContext) => Reproduced | null,
+    ): Reproduced | null => {
       const before = stepCount();
       const until = before + this.allowance.countFor(cost);
       const found = seek({ ...lowering, mustStop: () => lowering.mustStop() || stepCount() > until });
@@ -133,14 +136,14 @@ export class Probes {
     this.#known = way;
   }
 
-  #similarIn(sized: SizedModel, lowering: Lowering): Reproduced | null {
+  #similarIn(sized: SizedModel, lowering: LoweringContext): Reproduced | null {
     const known = this.#knownPath(lowering);
     const system = known && startableSystem(sized, lowering);
     const path = system && similarPath(known, system, lowering);
     return path && { sized, system, path };
   }
 
-  #knownPath(lowering: Lowering): Reproduced | null {
+  #knownPath(lowering: LoweringContext): Reproduced | null {
     if ("path" in this.#known) return this.#known;
     const { sized, violation } = this.#known;
     const system = startableSystem(sized, lowering);

@@ -7,11 +7,11 @@ import { Stepper } from "../../engine/step/stepper.ts";
 import type { TraceStep, Violation } from "../../engine/step/trace.ts";
 import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
-import { Follower, type PlannedSteps, planOf } from "../plan.ts";
+import { PlanFollower, type PlannedSteps, planOf } from "../plan.ts";
 import type { Random } from "../random.ts";
 import { Shrinker } from "../shrink.ts";
-import { lastState, type Path, type Step } from "../system.ts";
-import type { Lowering, Reproduced } from "./along-path.ts";
+import { lastState, type WalkStep, type WalkTrace } from "../system.ts";
+import type { LoweringContext, Reproduced } from "./along-path.ts";
 
 /** The number of changed paths to try. */
 const TRIES_MAX = 3000;
@@ -20,14 +20,14 @@ const TRIES_MAX = 3000;
 const SLACK_STEPS = 6;
 
 /** Returns the path of a trace in a system; null if the system cannot take its steps. */
-export function pathOf(system: ModelSystem, { trace, property }: Violation): Path<Ids> | null {
+export function pathOf(system: ModelSystem, { trace, property }: Violation): WalkTrace<Ids> | null {
   const { values } = system.engine;
   const stepper = new Stepper(values.declared);
   const matches = (ids: Ids, { state }: TraceStep): boolean =>
     isDeepStrictEqual(stepper.stateOf(values.all(ids)), state);
   const start = system.starts.findIndex((ids) => matches(ids, trace[0]));
   if (start < 0) return null;
-  const steps: Step<Ids>[] = [];
+  const steps: WalkStep<Ids>[] = [];
   for (const wanted of trace.slice(1)) {
     const state = lastState(system, { start, steps, failure: null });
     const step = system
@@ -47,13 +47,13 @@ export function pathOf(system: ModelSystem, { trace, property }: Violation): Pat
 export function similarPath(
   known: Reproduced,
   lower: ModelSystem,
-  { random, mustStop }: Lowering,
-): Path<Ids> | null {
+  { random, mustStop }: LoweringContext,
+): WalkTrace<Ids> | null {
   const { failure } = known.path;
   const [changesKnown, changesLower] = [known.system, lower].map(
     (one) => new Shrinker(one, random, mustStop),
   );
-  const follower = new Follower(lower, random);
+  const follower = new PlanFollower(lower, random);
   let base = known.path;
   for (let tried = 0; tried < TRIES_MAX && !mustStop(); tried++) {
     const other = changesKnown.changed(base);
@@ -70,7 +70,7 @@ export function similarPath(
 }
 
 /** Leaves out one of the steps that spend a budget, or none. Otherwise a lower budget would always refuse the last one. */
-function withoutOneSpending({ steps }: Path<Ids>, random: Random): PlannedSteps {
+function withoutOneSpending({ steps }: WalkTrace<Ids>, random: Random): PlannedSteps {
   const omitted = random.pick([null, ...steps.filter(({ spendsBudget }) => spendsBudget)]);
   return planOf(steps.filter((step) => step !== omitted));
 }

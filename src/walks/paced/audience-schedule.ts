@@ -7,7 +7,7 @@
  * proposal of Paxos. Cf. Drăgoi and others, "Testing consensus implementations using communication closure", OOPSLA 2020.
  */
 import type { Random } from "../random.ts";
-import { NO_NODE, type Offer, type Step, type System } from "../system.ts";
+import { type Choice, NO_NODE, type System, type WalkStep } from "../system.ts";
 import type { Schedule } from "../walk.ts";
 
 /** The probabilities of one walk. Each applies before a local step of the actor. */
@@ -27,10 +27,10 @@ const PUBLIC_SHARE = 0.15;
 /** The probability that a turn allows a further event of one kind, such as a second request. */
 const REPEAT = 0.3;
 
-type Wanted = (step: Step<unknown>) => boolean;
+type Wanted = (step: WalkStep<unknown>) => boolean;
 
 /** Draws one of the wanted steps of some offers of the current state; null if there is none. */
-type Draw<State> = (isOffered: (offer: Offer) => boolean, isWanted?: Wanted) => Step<State> | null;
+type Draw<State> = (isOffered: (offer: Choice) => boolean, isWanted?: Wanted) => WalkStep<State> | null;
 
 export class AudienceSchedule implements Schedule {
   readonly #random: Random;
@@ -55,7 +55,7 @@ export class AudienceSchedule implements Schedule {
     };
   }
 
-  next<State>(system: System<State>, state: State): Step<State> | null {
+  next<State>(system: System<State>, state: State): WalkStep<State> | null {
     const offers = system.offers(state);
     const draw: Draw<State> = (isOffered, isWanted = () => true) =>
       this.#drawStep(system, state, offers.filter(isOffered), isWanted);
@@ -74,7 +74,7 @@ export class AudienceSchedule implements Schedule {
   }
 
   /** Returns a step that needs no decision of the actor: a delivery, or a step that only sends. */
-  #drawResponse<State>(draw: Draw<State>): Step<State> | null {
+  #drawResponse<State>(draw: Draw<State>): WalkStep<State> | null {
     const heard = draw((offer) => offer.move.role === "delivery" && this.#hears(offer), isFaultless);
     if (heard !== null) return heard;
     const sent = this.#sendsAtOnce
@@ -84,11 +84,11 @@ export class AudienceSchedule implements Schedule {
     return draw(({ move }) => move.role === "delivery" && move.to === this.#actor, isFaultless);
   }
 
-  #isOwn({ move }: Offer): boolean {
+  #isOwn({ move }: Choice): boolean {
     return move.role === "local" && move.from === this.#actor;
   }
 
-  #beginTurn<State>(step: Step<State>, nodeCount: number): Step<State> {
+  #beginTurn<State>(step: WalkStep<State>, nodeCount: number): WalkStep<State> {
     this.#actor = step.node;
     this.#kinds = [step.offer.move.kind];
     const majority = Math.floor(nodeCount / 2) + 1;
@@ -96,7 +96,7 @@ export class AudienceSchedule implements Schedule {
     return step;
   }
 
-  #continueTurn<State>(step: Step<State>, nodeCount: number): Step<State> {
+  #continueTurn<State>(step: WalkStep<State>, nodeCount: number): WalkStep<State> {
     const { narrow, alone } = this.#chances;
     this.#kinds.push(step.offer.move.kind);
     if (this.#random.chance(narrow)) this.#drawAudience(nodeCount, this.#random.chance(alone) ? 1 : 2);
@@ -104,7 +104,7 @@ export class AudienceSchedule implements Schedule {
   }
 
   /** A turn does not repeat the event that began it, such as an election. */
-  #suitsTurn({ spendsBudget, offer }: Step<unknown>): boolean {
+  #suitsTurn({ spendsBudget, offer }: WalkStep<unknown>): boolean {
     const at = this.#kinds.indexOf(offer.move.kind);
     return !spendsBudget || at < 0 || (at > 0 && this.#random.chance(REPEAT));
   }
@@ -115,7 +115,7 @@ export class AudienceSchedule implements Schedule {
     this.#audience = [...audience];
   }
 
-  #hears({ move, content }: Offer): boolean {
+  #hears({ move, content }: Choice): boolean {
     const message = content + move.ordinal;
     if (!this.#isHeard.has(message)) this.#isHeard.set(message, this.#audience.includes(move.to));
     return this.#isHeard.get(message)!;
@@ -124,9 +124,9 @@ export class AudienceSchedule implements Schedule {
   #drawStep<State>(
     system: System<State>,
     state: State,
-    offers: Offer[],
+    offers: Choice[],
     isWanted: Wanted,
-  ): Step<State> | null {
+  ): WalkStep<State> | null {
     while (offers.length > 0) {
       const [offer] = offers.splice(this.#random.below(offers.length), 1);
       const steps = system.steps(state, offer).filter(isWanted);
@@ -136,10 +136,10 @@ export class AudienceSchedule implements Schedule {
   }
 }
 
-function isFaultless({ isFault }: Step<unknown>): boolean {
+function isFaultless({ isFault }: WalkStep<unknown>): boolean {
   return !isFault;
 }
 
-function onlySends({ effect }: Step<unknown>): boolean {
+function onlySends({ effect }: WalkStep<unknown>): boolean {
   return effect?.variables.length === 0;
 }

@@ -6,9 +6,16 @@
 import { changesVariable, isEvent } from "../evaluations.ts";
 import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
-import { type Checked, type Move, NO_NODE, type Offer, type Step, type System } from "../system.ts";
+import {
+  type ActionInstance,
+  type Checked,
+  type Choice,
+  NO_NODE,
+  type System,
+  type WalkStep,
+} from "../system.ts";
 
-export interface Pace {
+export interface Pacing {
   /** The step of its receiver for which a message without effect waits. With "nothing", the message is delivered. */
   readonly idleAwaits: "nothing" | "change" | "event";
   /** How often a move that only sends may be taken between two events. Its node must change each time. */
@@ -19,10 +26,10 @@ export interface Pace {
 
 export class PacedSystem implements System<Ids> {
   readonly nodes: readonly string[];
-  readonly moves: readonly Move[];
+  readonly moves: readonly ActionInstance[];
   readonly starts: readonly Ids[];
   readonly #whole: ModelSystem;
-  readonly #pace: Pace;
+  readonly #pace: Pacing;
   /** The offers that wait, each with the node whose next change, or next event, releases it. */
   readonly #untilChange = new Map<number, number>();
   readonly #untilEvent = new Map<number, number>();
@@ -32,7 +39,7 @@ export class PacedSystem implements System<Ids> {
   readonly #values = new Set<number>();
   readonly #undoing = new Set<number>();
 
-  constructor(whole: ModelSystem, pace: Pace) {
+  constructor(whole: ModelSystem, pace: Pacing) {
     this.nodes = whole.nodes;
     this.moves = whole.moves;
     this.starts = whole.starts;
@@ -40,15 +47,15 @@ export class PacedSystem implements System<Ids> {
     this.#pace = pace;
   }
 
-  offersOf(state: Ids, move: Move): readonly Offer[] {
+  offersOf(state: Ids, move: ActionInstance): readonly Choice[] {
     return this.#whole.offersOf(state, move).filter((offer) => !this.#waits(offer));
   }
 
-  offers(state: Ids): Offer[] {
+  offers(state: Ids): Choice[] {
     return this.#whole.offers(state).filter((offer) => !this.#waits(offer));
   }
 
-  steps(state: Ids, offer: Offer): readonly Step<Ids>[] {
+  steps(state: Ids, offer: Choice): readonly WalkStep<Ids>[] {
     const steps = this.#whole.steps(state, offer);
     if (offer.move.role === "delivery") return this.#deliveries(state, offer, steps);
     if (offer.move.role === "fault" || steps.length === 0) return steps;
@@ -58,7 +65,7 @@ export class PacedSystem implements System<Ids> {
       .map((step) => (isUndoing || step.effect?.passesBound ? { ...step, spendsBudget: true } : step));
   }
 
-  check(from: Ids, step: Step<Ids>): Checked {
+  check(from: Ids, step: WalkStep<Ids>): Checked {
     this.#note(from, step);
     return this.#whole.check(from, step);
   }
@@ -67,7 +74,7 @@ export class PacedSystem implements System<Ids> {
     return this.#whole.checkEnd(state);
   }
 
-  #note(from: Ids, step: Step<Ids>): void {
+  #note(from: Ids, step: WalkStep<Ids>): void {
     const { offer, effect, node, to } = step;
     if (effect === undefined) return;
     if (step.spendsBudget || isEvent(effect)) this.#noteEvent(node);
@@ -76,12 +83,12 @@ export class PacedSystem implements System<Ids> {
     if (this.#pace.isThrifty) this.#noteValues(offer.move, this.#whole.changedValues(from, to));
   }
 
-  #waits(offer: Offer): boolean {
+  #waits(offer: Choice): boolean {
     const key = keyOf(offer);
     return this.#untilChange.has(key) || this.#untilEvent.has(key);
   }
 
-  #deliveries(state: Ids, offer: Offer, steps: readonly Step<Ids>[]): readonly Step<Ids>[] {
+  #deliveries(state: Ids, offer: Choice, steps: readonly WalkStep<Ids>[]): readonly WalkStep<Ids>[] {
     const { idleAwaits } = this.#pace;
     // On a FIFO link, a step without effect makes way for the next message.
     if (idleAwaits === "nothing" || this.#whole.isFifo(offer.move)) return steps;
@@ -99,7 +106,7 @@ export class PacedSystem implements System<Ids> {
   }
 
   /** Without this, heartbeats would fill the walk. A FIFO link may have the same message twice. */
-  #noteSend(offer: Offer, node: number): void {
+  #noteSend(offer: Choice, node: number): void {
     const { ordinal, role } = offer.move;
     if (role !== "local") {
       if (!this.#whole.isFifo(offer.move)) this.#untilChange.set(keyOf(offer), node);
@@ -110,17 +117,17 @@ export class PacedSystem implements System<Ids> {
     this.#untilChange.set(ordinal, count < this.#pace.sendsMax ? node : NO_NODE);
   }
 
-  #noteValues({ role, kind }: Move, values: readonly number[]): void {
+  #noteValues({ role, kind }: ActionInstance, values: readonly number[]): void {
     if (role === "local" && values.length > 0 && values.every((value) => this.#values.has(value)))
       this.#undoing.add(kind);
     for (const value of values) this.#values.add(value);
   }
 
   /** Whether a free step changes its node, and sends only messages that would now have no effect, like a call to a non-leader. */
-  #isFutile(from: Ids, { effect, to }: Step<Ids>): boolean {
+  #isFutile(from: Ids, { effect, to }: WalkStep<Ids>): boolean {
     if (effect === undefined || isEvent(effect) || effect.sends.length === 0) return false;
     if (!changesVariable(effect, from, to)) return false;
-    const answers: Step<Ids>[] = [];
+    const answers: WalkStep<Ids>[] = [];
     for (let n = 0; n < effect.sends.length; n += 2) {
       const message = effect.sends[n + 1];
       for (const move of this.#whole.handlersOf(effect.sends[n], message)) {
@@ -133,7 +140,7 @@ export class PacedSystem implements System<Ids> {
 }
 
 /** Whether a delivery only removes its message. */
-function isIdle(from: Ids, { effect, to }: Step<Ids>): boolean {
+function isIdle(from: Ids, { effect, to }: WalkStep<Ids>): boolean {
   return effect !== undefined && effect.sends.length === 0 && !changesVariable(effect, from, to);
 }
 
@@ -142,6 +149,6 @@ function release(waiting: Map<number, number>, node: number): void {
 }
 
 /** The key of a local offer is the ordinal of its move. */
-function keyOf({ move, content }: Offer): number {
+function keyOf({ move, content }: Choice): number {
   return (content + move.ordinal) | 0;
 }

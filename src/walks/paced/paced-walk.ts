@@ -3,12 +3,12 @@ import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
 import type { Random } from "../random.ts";
 import { drawSchedule } from "../schedule.ts";
-import type { Path } from "../system.ts";
+import type { WalkTrace } from "../system.ts";
 import { TurnSchedule } from "../turns/turn-schedule.ts";
 import { hasRivals } from "../turns/turn-walks.ts";
 import { type Schedule, walk } from "../walk.ts";
 import { AudienceSchedule } from "./audience-schedule.ts";
-import { type Pace, PacedSystem } from "./paced-system.ts";
+import { PacedSystem, type Pacing } from "./paced-system.ts";
 
 /** The share of the walks with audiences, if the model has nodes. */
 const AUDIENCE_SHARE = 0.4;
@@ -21,7 +21,7 @@ export function takePacedWalk(
   random: Random,
   depthMax: number,
   mustStop: () => boolean,
-): Path<Ids> {
+): WalkTrace<Ids> {
   const start = random.below(system.starts.length);
   const empty = { start, steps: [], failure: system.startFailures[start] };
   if (empty.failure !== null) return empty;
@@ -38,7 +38,7 @@ function drawPacedSchedule(paced: PacedSystem, random: Random): Schedule {
     : drawSchedule(random);
 }
 
-function drawPace(random: Random): Pace {
+function drawPace(random: Random): Pacing {
   return {
     idleAwaits: random.pick(["nothing", "change", "event"]),
     sendsMax: random.pick([1, 1, 1, 2, 2, 3, Number.POSITIVE_INFINITY]),

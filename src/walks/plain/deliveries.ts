@@ -4,23 +4,23 @@
  */
 
 import { cached, groups } from "../../base/maps.ts";
-import type { Inbox, PlainCall, PlainMessage, PlainState } from "../../spec/front-end/plain-steps.ts";
-import { type Move, NO_NODE, type Offer } from "../system.ts";
+import type { FrontEndMessage, FrontEndState, Inbox, PlainCall } from "../../spec/front-end/plain-steps.ts";
+import { type ActionInstance, type Choice, NO_NODE } from "../system.ts";
 
-export interface PlainMove extends Move {
+export interface PlainMove extends ActionInstance {
   readonly calls: readonly PlainCall[];
 }
 
-export interface PlainOffer extends Offer {
+export interface PlainOffer extends Choice {
   readonly move: PlainMove;
-  readonly received: PlainMessage | null;
+  readonly received: FrontEndMessage | null;
 }
 
 /** The calls that take messages from one inbox, and are offered together. */
 interface InboxCalls {
   readonly inbox: Inbox;
   readonly calls: readonly PlainCall[];
-  readonly offers: WeakMap<PlainMessage, PlainOffer>;
+  readonly offers: WeakMap<FrontEndMessage, PlainOffer>;
 }
 
 export class Deliveries {
@@ -48,7 +48,7 @@ export class Deliveries {
   }
 
   /** Appends an offer for each message. `withSpent` includes the messages of which a bag has no copy left. */
-  addOffers(state: PlainState, withSpent: boolean, offers: Offer[]): void {
+  addOffers(state: FrontEndState, withSpent: boolean, offers: Choice[]): void {
     for (const receiver of this.#receivers) {
       const { pending, spent } = receiver.inbox.messagesIn(state);
       for (const message of withSpent ? [...pending, ...spent] : pending)
@@ -57,7 +57,7 @@ export class Deliveries {
   }
 
   /** Returns the offers of a move of one call: those of all messages on its link. */
-  offersOf(state: PlainState, move: PlainMove): PlainOffer[] {
+  offersOf(state: FrontEndState, move: PlainMove): PlainOffer[] {
     const [call] = move.calls;
     const { pending, spent } = call.inbox!.messagesIn(state);
     return [...pending, ...spent]
@@ -65,11 +65,11 @@ export class Deliveries {
       .map((message) => offerOf(move, message));
   }
 
-  offerTo(call: PlainCall, message: PlainMessage): PlainOffer {
+  offerTo(call: PlainCall, message: FrontEndMessage): PlainOffer {
     return offerOf(this.#moveOf(call, message.from, receiverOf(call, message)), message);
   }
 
-  #newOffer({ calls, offers }: InboxCalls, message: PlainMessage): PlainOffer {
+  #newOffer({ calls, offers }: InboxCalls, message: FrontEndMessage): PlainOffer {
     const offer = offerOf({ ...this.offerTo(calls[0], message).move, calls }, message);
     offers.set(message, offer);
     return offer;
@@ -86,18 +86,18 @@ export class Deliveries {
   }
 }
 
-function receiverOf({ nodes }: PlainCall, { to }: PlainMessage): number {
+function receiverOf({ nodes }: PlainCall, { to }: FrontEndMessage): number {
   return to === NO_NODE ? (nodes[0] ?? NO_NODE) : to;
 }
 
-function offerOf(move: PlainMove, received: PlainMessage): PlainOffer {
+function offerOf(move: PlainMove, received: FrontEndMessage): PlainOffer {
   return { move, message: received.hash, content: received.hash, received };
 }
 
 /** No guide names a plain move, so its ordinal need not be an index. `ends` has the names of a link's nodes. */
 export function moveOf(
   call: PlainCall,
-  place: Pick<Move, "from" | "to" | "ordinal">,
+  place: Pick<ActionInstance, "from" | "to" | "ordinal">,
   ends: readonly string[] = [],
 ): PlainMove {
   const { kind, name, isFault } = call.alternative;

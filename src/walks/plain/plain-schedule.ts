@@ -6,32 +6,32 @@
  *
  * A bag often keeps its delivered messages with the count 0. Most walks try them only if nothing else is enabled.
  */
-import type { PlainState, PlainSteps } from "../../spec/front-end/plain-steps.ts";
+import type { FrontEndState, PlainSteps } from "../../spec/front-end/plain-steps.ts";
 import { drawnFor, type Random } from "../random.ts";
-import type { Offer, Step, System } from "../system.ts";
+import type { Choice, System, WalkStep } from "../system.ts";
 import type { Schedule } from "../walk.ts";
 import type { PlainOffer } from "./deliveries.ts";
 import type { PlainSystem } from "./plain-system.ts";
 
-type Steps = readonly Step<PlainState>[];
+type Steps = readonly WalkStep<FrontEndState>[];
 
 /** The share of walks that always offer the messages with the count 0. */
 const SPENT_SHARE = 0.05;
 
 export class PlainSchedule implements Schedule {
   readonly #inner: Schedule;
-  readonly #usual: System<PlainState>;
-  readonly #complete: System<PlainState>;
+  readonly #usual: System<FrontEndState>;
+  readonly #complete: System<FrontEndState>;
 
   constructor(inner: Schedule, system: PlainSystem, plain: PlainSteps, random: Random) {
     const preferred = drawPreference(plain, random);
-    const view = (withSpent: boolean): System<PlainState> => ({
+    const view = (withSpent: boolean): System<FrontEndState> => ({
       nodes: system.nodes,
       moves: [],
       starts: system.starts,
       offersOf: system.offersOf.bind(system),
       offers: (state) => system.offers(state, withSpent),
-      steps: (state, offer: Offer) => preferred(system.steps(state, offer as PlainOffer)),
+      steps: (state, offer: Choice) => preferred(system.steps(state, offer as PlainOffer)),
       check: system.check.bind(system),
       checkEnd: system.checkEnd.bind(system),
     });
@@ -41,10 +41,10 @@ export class PlainSchedule implements Schedule {
   }
 
   /** The system must be the one that the constructor got. */
-  next<State>(_system: System<State>, state: State): Step<State> | null {
-    const from = state as PlainState;
+  next<State>(_system: System<State>, state: State): WalkStep<State> | null {
+    const from = state as FrontEndState;
     const step = this.#inner.next(this.#usual, from) ?? this.#inner.next(this.#complete, from);
-    return step as Step<State> | null;
+    return step as WalkStep<State> | null;
   }
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { groups } from "../../base/maps.ts";
-import type { PlainState, PlainSteps } from "../../spec/front-end/plain-steps.ts";
+import type { FrontEndState, PlainSteps } from "../../spec/front-end/plain-steps.ts";
 import type { WalkBatch, WalkScope } from "../batch.ts";
 import { guideOf } from "../guide.ts";
 import type { Ids } from "../model-steps.ts";
@@ -13,8 +13,8 @@ import { ModelSystem } from "../model-system.ts";
 import type { Random } from "../random.ts";
 import { drawSchedule } from "../schedule.ts";
 import { Shrinker } from "../shrink.ts";
-import type { Shrinking, Subject, WalkerSetup } from "../subject.ts";
-import type { Path, Step } from "../system.ts";
+import type { Shrinking, WalkedModel, WalkerSetup } from "../subject.ts";
+import type { WalkStep, WalkTrace } from "../system.ts";
 import type { Schedule } from "../walk.ts";
 import type { PlainOffer } from "./deliveries.ts";
 import { PlainSchedule } from "./plain-schedule.ts";
@@ -24,7 +24,7 @@ import { ignoresGuesses, UnguidedSchedule } from "./unguided-schedule.ts";
 /** The shrinker gets less work than on an engine, because each of its steps is evaluated. */
 const SHRINK_WORK_MAX = 100_000;
 
-export class PlainSubject implements Subject<PlainState> {
+export class PlainSubject implements WalkedModel<FrontEndState> {
   readonly varied = {};
   readonly staleStepsMax = Number.POSITIVE_INFINITY;
   readonly alternatives: NonNullable<WalkScope["alternatives"]>;
@@ -66,7 +66,7 @@ export class PlainSubject implements Subject<PlainState> {
     return new PlainSchedule(drawSchedule(random), this.#system, this.#plain, random);
   }
 
-  shrink(path: Path<PlainState>, { random, mustStop, onRoute }: Shrinking): void {
+  shrink(path: WalkTrace<FrontEndState>, { random, mustStop, onRoute }: Shrinking): void {
     let best = path;
     try {
       best = new Shrinker(this.#system, random, mustStop, SHRINK_WORK_MAX).shrunk(path);
@@ -76,12 +76,12 @@ export class PlainSubject implements Subject<PlainState> {
   }
 
   /** The guide ends early if an action has an error on the path. The guided search then reports that error. */
-  #guideOf({ start, steps }: Path<PlainState>): string {
+  #guideOf({ start, steps }: WalkTrace<FrontEndState>): string {
     const { given, options } = this.#setup;
     const memory = engineMemory(given.model, options, 1);
     const system = new ModelSystem(given.model, memory, { properties: [], deadlock: false, known: [] });
     const first = system.starts.findIndex((ids) => this.#equals(system, ids, this.#system.starts[start]));
-    const taken: Step<Ids>[] = [];
+    const taken: WalkStep<Ids>[] = [];
     for (const step of steps) {
       const found = step.threw
         ? null
@@ -92,7 +92,7 @@ export class PlainSubject implements Subject<PlainState> {
     return guideOf(system, { start: first, steps: taken, failure: null });
   }
 
-  #stepLike(system: ModelSystem, from: Ids, { offer, to }: Step<PlainState>): Step<Ids> | null {
+  #stepLike(system: ModelSystem, from: Ids, { offer, to }: WalkStep<FrontEndState>): WalkStep<Ids> | null {
     const { action } = (offer as PlainOffer).move.calls[0].alternative;
     system.makeRoom();
     for (const one of system.offers(from)) {
@@ -103,7 +103,7 @@ export class PlainSubject implements Subject<PlainState> {
     return null;
   }
 
-  #equals({ engine: { parts } }: ModelSystem, ids: Ids, state: PlainState): boolean {
+  #equals({ engine: { parts } }: ModelSystem, ids: Ids, state: FrontEndState): boolean {
     return this.#plain.equals(state, (slot) => parts.value(parts.kindAt[slot], ids[slot]));
   }
 }

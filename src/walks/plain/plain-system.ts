@@ -4,9 +4,9 @@
  */
 
 import { callBegins, callEnds } from "../../search/spec-calls.ts";
-import type { PlainCall, PlainState, PlainSteps, PlainTest } from "../../spec/front-end/plain-steps.ts";
+import type { FrontEndState, PlainCall, PlainSteps, PlainTest } from "../../spec/front-end/plain-steps.ts";
 import { DEADLOCK, type ModelSystemOptions } from "../model-system.ts";
-import { type Checked, NO_NODE, type Offer, type Step, type WalkedSystem } from "../system.ts";
+import { type Checked, type Choice, NO_NODE, type WalkedSystem, type WalkStep } from "../system.ts";
 import { Deliveries, moveOf, type PlainMove, type PlainOffer } from "./deliveries.ts";
 
 /** A test, and its name in the message about an evaluation that does not return. */
@@ -15,9 +15,9 @@ interface Test {
   readonly label: string;
 }
 
-export class PlainSystem implements WalkedSystem<PlainState> {
+export class PlainSystem implements WalkedSystem<FrontEndState> {
   readonly nodes: readonly string[];
-  readonly starts: readonly PlainState[];
+  readonly starts: readonly FrontEndState[];
   readonly startFailures: readonly (string | null)[];
   readonly reached = new Set<string>();
   readonly #plain: PlainSteps;
@@ -48,21 +48,21 @@ export class PlainSystem implements WalkedSystem<PlainState> {
   }
 
   /** Omits the messages that a move cannot take, because a handler takes few of those on its link. */
-  offersOf(state: PlainState, move: PlainMove): readonly Offer[] {
+  offersOf(state: FrontEndState, move: PlainMove): readonly Choice[] {
     if (move.calls[0].inbox === null) return [this.#local[move.ordinal]];
     return this.#deliveries.offersOf(state, move).filter((offer) => this.steps(state, offer).length > 0);
   }
 
   /** Without `withSpent`, omits the messages of which a bag has no copy left. Few actions take them. */
-  offers(state: PlainState, withSpent = true): Offer[] {
-    const offers: Offer[] = [];
+  offers(state: FrontEndState, withSpent = true): Choice[] {
+    const offers: Choice[] = [];
     for (const offer of this.#local) if (!offer.move.calls[0].isKnownDisabled(state)) offers.push(offer);
     this.#deliveries.addOffers(state, withSpent, offers);
     return offers;
   }
 
-  steps(state: PlainState, offer: PlainOffer): Step<PlainState>[] {
-    const steps: Step<PlainState>[] = [];
+  steps(state: FrontEndState, offer: PlainOffer): WalkStep<FrontEndState>[] {
+    const steps: WalkStep<FrontEndState>[] = [];
     for (const call of offer.move.calls) {
       const successors = this.#successors(state, call, offer);
       if (successors?.length === 0) continue;
@@ -80,13 +80,13 @@ export class PlainSystem implements WalkedSystem<PlainState> {
     return steps;
   }
 
-  check(from: PlainState, { to, offer, threw }: Step<PlainState>): Checked {
+  check(from: FrontEndState, { to, offer, threw }: WalkStep<FrontEndState>): Checked {
     if (threw) return { failure: (offer as PlainOffer).move.calls[0].alternative.action };
     const failure = this.#violatedBy(from, to);
     return failure === null ? this.#constrained(from, to) : { failure };
   }
 
-  checkEnd(state: PlainState): string | null {
+  checkEnd(state: FrontEndState): string | null {
     const { deadlock, known } = this.#options;
     if (!deadlock || known.includes(DEADLOCK)) return null;
     callBegins("the next-state relation");
@@ -95,12 +95,16 @@ export class PlainSystem implements WalkedSystem<PlainState> {
     return isDeadlock ? DEADLOCK : null;
   }
 
-  changedValues(from: PlainState, to: PlainState): number[] {
+  changedValues(from: FrontEndState, to: FrontEndState): number[] {
     return this.#plain.changedValues(from, to);
   }
 
   /** Returns null after an evaluation error that is not reported yet. */
-  #successors(state: PlainState, call: PlainCall, { received }: PlainOffer): readonly PlainState[] | null {
+  #successors(
+    state: FrontEndState,
+    call: PlainCall,
+    { received }: PlainOffer,
+  ): readonly FrontEndState[] | null {
     if (call.isKnownDisabled(state)) return [];
     const { kind, action } = call.alternative;
     callBegins(this.#labels[kind]);
@@ -115,16 +119,16 @@ export class PlainSystem implements WalkedSystem<PlainState> {
     return successors;
   }
 
-  #isDisabled(from: PlainState, to: PlainState): boolean {
+  #isDisabled(from: FrontEndState, to: FrontEndState): boolean {
     return this.#constrained(from, to) === "outside" && this.#violatedBy(from, to) === null;
   }
 
-  #violatedBy(from: PlainState | null, to: PlainState): string | null {
+  #violatedBy(from: FrontEndState | null, to: FrontEndState): string | null {
     for (const one of this.#properties) if (answerOf(one, from, to) !== true) return one.test.name;
     return null;
   }
 
-  #constrained(from: PlainState | null, to: PlainState): Checked {
+  #constrained(from: FrontEndState | null, to: FrontEndState): Checked {
     for (const one of this.#constraints) {
       const [answer, { name }] = [answerOf(one, from, to), one.test];
       if (answer === null && !this.#options.known.includes(name)) return { failure: name };
@@ -138,7 +142,7 @@ function labelled(test: PlainTest): Test {
   return { test, label: `${test.kind} ${test.name}` };
 }
 
-function answerOf({ test, label }: Test, from: PlainState | null, to: PlainState): boolean | null {
+function answerOf({ test, label }: Test, from: FrontEndState | null, to: FrontEndState): boolean | null {
   callBegins(label);
   const answer = test.holds(from, to);
   callEnds();

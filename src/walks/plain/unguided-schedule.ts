@@ -1,7 +1,7 @@
 /** The walks on a TLA+ spec that ignore the guesses, because a wrong guess can make the steps of a bug rare. */
 import { groups } from "../../base/maps.ts";
 import type { Random } from "../random.ts";
-import type { Step, System } from "../system.ts";
+import type { System, WalkStep } from "../system.ts";
 import type { Schedule } from "../walk.ts";
 
 /** The first walks ignore the guesses, so that a short run has such walks too. */
@@ -22,7 +22,7 @@ export class UnguidedSchedule implements Schedule {
     this.#random = random;
   }
 
-  next<State>(system: System<State>, state: State): Step<State> | null {
+  next<State>(system: System<State>, state: State): WalkStep<State> | null {
     for (const offers of this.#drawn(groups(system.offers(state), ({ move }) => move.kind)))
       for (const offer of this.#drawn(offers)) {
         const steps = system.steps(state, offer);

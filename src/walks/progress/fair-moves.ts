@@ -6,7 +6,7 @@ import type { Bound } from "../../spec/state/variables.ts";
 import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
 import type { Random } from "../random.ts";
-import type { Move, Offer, Step } from "../system.ts";
+import type { ActionInstance, Choice, WalkStep } from "../system.ts";
 import { BROKEN, beyondBounds } from "./beyond-bounds.ts";
 import { isSameState } from "./goals.ts";
 
@@ -15,7 +15,7 @@ const OTHER_NODES_SHARE = 0.3;
 
 export class FairMoves {
   readonly system: ModelSystem;
-  readonly all: readonly Move[];
+  readonly all: readonly ActionInstance[];
   /** The kinds of move that are strongly fair. */
   readonly strong: ReadonlySet<number>;
   readonly #kinds: ReadonlySet<number>;
@@ -30,7 +30,7 @@ export class FairMoves {
     this.all = system.moves.filter(({ kind }) => this.#kinds.has(kind));
   }
 
-  isFair({ offer, isFault }: Step<Ids>): boolean {
+  isFair({ offer, isFault }: WalkStep<Ids>): boolean {
     return !isFault && this.#kinds.has(offer.move.kind);
   }
 
@@ -38,19 +38,19 @@ export class FairMoves {
     return isInside(this.system.engine.checks, ids);
   }
 
-  offers(ids: Ids): Offer[] {
+  offers(ids: Ids): Choice[] {
     return this.system.offers(ids).filter(({ move }) => this.#kinds.has(move.kind));
   }
 
   /** Returns the steps of a fair offer that change the state or throw, and that no bound or budget blocks. */
-  steps(ids: Ids, offer: Offer): Step<Ids>[] {
+  steps(ids: Ids, offer: Choice): WalkStep<Ids>[] {
     return this.system
       .steps(ids, offer)
       .filter(({ to, isFault, threw }) => threw || (!isFault && to !== ids));
   }
 
   /** Draws a step of an action that is not fair. It prefers the steps in which `node` takes part. */
-  unfairStep(ids: Ids, node: number, random: Random): Step<Ids> | null {
+  unfairStep(ids: Ids, node: number, random: Random): WalkStep<Ids> | null {
     const unfair = this.system.offers(ids).filter(({ move }) => !this.#kinds.has(move.kind));
     const near = unfair.filter(({ move }) => move.from === node || random.chance(OTHER_NODES_SHARE));
     for (const offer of random.shuffled(near)) {
@@ -64,7 +64,7 @@ export class FairMoves {
    * Returns the steps of a fair offer if budgets may fall below 0, and bounds are about `factor` times as large.
    * Returns null if the action then fails, or still reaches a bound.
    */
-  liftedSteps(ids: Ids, offer: Offer, factor: number): Step<Ids>[] | null {
+  liftedSteps(ids: Ids, offer: Choice, factor: number): WalkStep<Ids>[] | null {
     const { transitions, model } = this.system.engine;
     const instance = transitions.instances[offer.move.ordinal];
     const row = transitions.evaluate(instance, offer.message, ids);

@@ -9,11 +9,11 @@
 import type { ProgressObstacle } from "../../search/methods/simulation-result.ts";
 import type { Ids } from "../model-steps.ts";
 import type { Random } from "../random.ts";
-import type { Move, Offer, Step } from "../system.ts";
+import type { ActionInstance, Choice, WalkStep } from "../system.ts";
 import { BROKEN, beyondBounds } from "./beyond-bounds.ts";
 import type { FairMoves } from "./fair-moves.ts";
-import { type Goals, isSameState, type Point } from "./goals.ts";
-import type { Pace } from "./pace.ts";
+import { type Goals, isSameState, type TracePoint } from "./goals.ts";
+import type { SlowRunLimit } from "./pace.ts";
 import type { RunStyle } from "./run-styles.ts";
 
 /** An event follows about this many sweeps even if the other steps never settle, as with heartbeats. */
@@ -34,12 +34,12 @@ export class FairRun {
   /** The kinds of move whose steps are all events. */
   readonly #late: Set<number>;
   readonly #style: RunStyle;
-  readonly #pace: Pace | undefined;
+  readonly #pace: SlowRunLimit | undefined;
   #ids: Ids;
   #isBeyond = false;
   #isOutside = false;
 
-  constructor(moves: FairMoves, ids: Ids, style: RunStyle, pace?: Pace) {
+  constructor(moves: FairMoves, ids: Ids, style: RunStyle, pace?: SlowRunLimit) {
     this.#moves = moves;
     this.#ids = ids;
     this.#random = style.random;
@@ -54,7 +54,7 @@ export class FairRun {
   }
 
   /** Yields the steps until no fair action is enabled. The caller must stop at a step that threw. */
-  *steps(): Generator<Step<Ids>> {
+  *steps(): Generator<WalkStep<Ids>> {
     const { slowsDown, isIrregular, staysWithin } = this.#style;
     let period = EVENT_PERIOD;
     let eventSweep = period;
@@ -80,7 +80,7 @@ export class FairRun {
   }
 
   /** Returns the point after the last step; null if a property fails to work there, beyond the bounds. */
-  pointAfter(goals: Goals, before: Point, step: Step<Ids>): Point | null {
+  pointAfter(goals: Goals, before: TracePoint, step: WalkStep<Ids>): TracePoint | null {
     return this.#attempted(() => goals.after(before, step));
   }
 
@@ -99,7 +99,7 @@ export class FairRun {
     return null;
   }
 
-  *#turn(move: Move): Generator<Step<Ids>> {
+  *#turn(move: ActionInstance): Generator<WalkStep<Ids>> {
     for (let count = 0; count < (move.role === "delivery" ? DELIVERIES_MAX : 1); count++) {
       const step = this.isBlocked ? null : this.#attempted(() => this.#ordinaryStep(move));
       if (step === null) return;
@@ -109,7 +109,7 @@ export class FairRun {
     }
   }
 
-  #ordinaryStep(move: Move): Step<Ids> | null {
+  #ordinaryStep(move: ActionInstance): WalkStep<Ids> | null {
     for (const offer of this.#random.shuffled(this.#moves.system.offersOf(this.#ids, move))) {
       const steps = this.#moves.steps(this.#ids, offer).filter((step) => this.#isOrdinary(step));
       if (steps.length > 0) return steps.find(({ threw }) => threw) ?? this.#random.pick(steps);
@@ -117,12 +117,12 @@ export class FairRun {
     return null;
   }
 
-  #isOrdinary({ offer, spendsBudget, to }: Step<Ids>): boolean {
+  #isOrdinary({ offer, spendsBudget, to }: WalkStep<Ids>): boolean {
     if ((spendsBudget && !this.#style.staysWithin) || this.#late.has(offer.move.kind)) return false;
     return this.#isOutside || this.#moves.isInside(to);
   }
 
-  #event(): Step<Ids> | null {
+  #event(): WalkStep<Ids> | null {
     for (const offer of this.#random.shuffled(this.#moves.offers(this.#ids))) {
       const event = this.#eventOf(offer);
       if (event !== null || this.isBlocked) return event;
@@ -130,7 +130,7 @@ export class FairRun {
     return null;
   }
 
-  #eventOf(offer: Offer): Step<Ids> | null {
+  #eventOf(offer: Choice): WalkStep<Ids> | null {
     const within = this.#moves.steps(this.#ids, offer);
     const thrown = within.find(({ threw }) => threw);
     if (thrown !== undefined) return thrown;
@@ -148,7 +148,7 @@ export class FairRun {
     return event;
   }
 
-  #taken(step: Step<Ids>): Step<Ids> {
+  #taken(step: WalkStep<Ids>): WalkStep<Ids> {
     this.#ids = step.to;
     if (this.#isBeyond) this.stepsBeyond++;
     return step;

@@ -5,7 +5,7 @@ import { FOUND } from "../../engine/properties/checks.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";
 import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
-import type { Step } from "../system.ts";
+import type { WalkStep } from "../system.ts";
 
 /** One instance of a temporal property. It is open in a state if its predicate is false there, and has yet to become true. */
 export interface Goal {
@@ -18,14 +18,14 @@ export interface Goal {
 }
 
 /** A state of a path. Paths that begin alike share their first points. */
-export interface Point {
+export interface TracePoint {
   readonly ids: Ids;
   readonly hash: number;
   /** The number of steps since the initial state. */
   readonly index: number;
   /** Both are null in the initial state. */
-  readonly before: Point | null;
-  readonly step: Step<Ids> | null;
+  readonly before: TracePoint | null;
+  readonly step: WalkStep<Ids> | null;
   /** By goal: the index since which it is open, or the complement (~) of the index since which it is not. */
   readonly since: Int32Array;
   /** The name of a property that throws in this state, or null. */
@@ -53,28 +53,28 @@ export class Goals {
       .map((goal, ordinal) => ({ ...goal, ordinal }));
   }
 
-  first(ids: Ids): Point {
+  first(ids: Ids): TracePoint {
     return this.#pointAt(ids, null, null);
   }
 
-  after(before: Point, step: Step<Ids>): Point {
+  after(before: TracePoint, step: WalkStep<Ids>): TracePoint {
     return this.#pointAt(step.to, before, step);
   }
 
   /** Returns the goals that are open in all states from `index` to `end`. */
-  openSince(index: number, { since }: Point): Goal[] {
+  openSince(index: number, { since }: TracePoint): Goal[] {
     return this.all.filter(({ ordinal }) => since[ordinal] >= 0 && since[ordinal] <= index);
   }
 
   /** Returns a goal that a behaviour violates if it forever repeats the steps from `index` to `end`. */
-  violatedByLoop(index: number, end: Point): Goal | undefined {
+  violatedByLoop(index: number, end: TracePoint): Goal | undefined {
     return this.all.find(({ ordinal, check }) => {
       const since = end.since[ordinal];
       return check.kind === "eventuallyAlways" ? since >= 0 || ~since > index : since >= 0 && since <= index;
     });
   }
 
-  #pointAt(ids: Ids, before: Point | null, step: Step<Ids> | null): Point {
+  #pointAt(ids: Ids, before: TracePoint | null, step: WalkStep<Ids> | null): TracePoint {
     const { checks } = this.#system.engine;
     const index = before === null ? 0 : before.index + 1;
     let since = before?.since ?? new Int32Array(this.all.length).fill(~0);
@@ -104,9 +104,9 @@ export function isSameState(one: Ids, other: Ids): boolean {
 }
 
 /** Returns the points after the one with this index, up to `end`. */
-export function pointsAfter(index: number, end: Point): Point[] {
-  const points: Point[] = [];
-  for (let point: Point | null = end; point !== null && point.index > index; point = point.before)
+export function pointsAfter(index: number, end: TracePoint): TracePoint[] {
+  const points: TracePoint[] = [];
+  for (let point: TracePoint | null = end; point !== null && point.index > index; point = point.before)
     points.push(point);
   return points.reverse();
 }

@@ -3,11 +3,16 @@
  * exhaustive search, whose `fairSteps` it uses: an action that only a bound, a budget or a constraint blocks is enabled.
  */
 
-import { type Change, type FairSteps, fairSteps, type StateSteps } from "../../search/liveness/fair-steps.ts";
+import {
+  type FairSteps,
+  fairSteps,
+  type ProcessStep,
+  type StateSteps,
+} from "../../search/liveness/fair-steps.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { Ids } from "../model-steps.ts";
 import type { FairMoves } from "./fair-moves.ts";
-import { type Goal, type Goals, isSameState, type Point, pointsAfter } from "./goals.ts";
+import { type Goal, type Goals, isSameState, pointsAfter, type TracePoint } from "./goals.ts";
 
 /** Longer loops are not found. The limit keeps the cost of a step constant in a very long walk. */
 const LOOP_STEPS_MAX = 1000;
@@ -15,11 +20,11 @@ const LOOP_STEPS_MAX = 1000;
 /** The cache of the steps of states is emptied at this size. */
 const STATES_MAX = 5000;
 
-export interface Lasso {
+export interface WalkLasso {
   readonly goal: Goal;
-  readonly end: Point;
+  readonly end: TracePoint;
   /** The last steps of the path, which repeat forever. Without any, the behaviour stops at `end`. */
-  readonly loop: readonly Change[];
+  readonly loop: readonly ProcessStep[];
 }
 
 export class Lassos {
@@ -35,7 +40,7 @@ export class Lassos {
   }
 
   /** Returns the violation of a behaviour that stops at `end`, if it is fair. */
-  stoppingAt(end: Point): Lasso | null {
+  stoppingAt(end: TracePoint): WalkLasso | null {
     const [goal] = this.#goals.openSince(end.index, end);
     if (goal === undefined) return null;
     // This test is cheap, and mostly enough. Deliveries come last among the offers, and are the most likely steps.
@@ -44,7 +49,7 @@ export class Lassos {
   }
 
   /** Returns the violation of a fair loop from an earlier visit of the state to `end`. */
-  loopingAt(end: Point): Lasso | null {
+  loopingAt(end: TracePoint): WalkLasso | null {
     let visits = 0;
     for (
       let first = end.before;
@@ -63,8 +68,8 @@ export class Lassos {
   }
 
   /** Returns the steps that lead to `points`, if repeating them forever is fair. */
-  #fairLoop(points: readonly Point[]): Change[] | null {
-    const loop: Change[] = [];
+  #fairLoop(points: readonly TracePoint[]): ProcessStep[] | null {
+    const loop: ProcessStep[] = [];
     const taken = new Set<number>();
     const enabledCounts = new Map<number, number>();
     for (const { before, step, ids } of points) {

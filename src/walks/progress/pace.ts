@@ -6,7 +6,7 @@
 /** Choosing a step, or evaluating the goals, usually takes well under a millisecond. */
 const SLOW_MS = 250;
 
-export class Pace {
+export class SlowRunLimit {
   /** The steps that a run may take beyond the bounds. The first slow run lowers this, so that later runs stay quick. */
   stepsBeyondMax = Number.POSITIVE_INFINITY;
   #wasSlow = false;

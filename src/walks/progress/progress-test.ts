@@ -9,12 +9,12 @@ import { stallName } from "../failure-names.ts";
 import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
 import { Random } from "../random.ts";
-import { NO_NODE, type Path } from "../system.ts";
-import { type Answer, type Answers, addAnswer } from "./answers.ts";
+import { NO_NODE, type WalkTrace } from "../system.ts";
+import { addAnswer, type FairRunTally, type FairRunVerdict } from "./answers.ts";
 import { FairMoves } from "./fair-moves.ts";
 import { FairRun } from "./fair-run.ts";
-import { type Goal, Goals, type Point, pointsAfter } from "./goals.ts";
-import { type Lasso, Lassos } from "./lassos.ts";
+import { type Goal, Goals, pointsAfter, type TracePoint } from "./goals.ts";
+import { Lassos, type WalkLasso } from "./lassos.ts";
 import { RunGoals } from "./run-goals.ts";
 import { drawStyle } from "./run-styles.ts";
 import { PATIENT, type Patience, type Stall, type StalledRun, Stalls, type StepMeter } from "./stalls.ts";
@@ -30,29 +30,29 @@ const DISTURBANCES_MAX = 4;
 
 /** `failure` is the name under which a simulation records the finding. */
 export type ProgressFinding = { readonly failure: string } & (
-  | ({ readonly kind: "lasso" } & Lasso)
+  | ({ readonly kind: "lasso" } & WalkLasso)
   | ({ readonly kind: "stall" } & Stall)
   /** A temporal property or a fair action throws at `end`. */
-  | { readonly kind: "error"; readonly end: Point }
+  | { readonly kind: "error"; readonly end: TracePoint }
 );
 
 /** The result of testing a path or a fair run. */
 interface Seen {
   readonly finding: ProgressFinding | null;
   /** The last point that is a state of the model. */
-  readonly end: Point;
+  readonly end: TracePoint;
 }
 
 interface Screened extends Seen {
   /** The goals that are open at `end`, and have stayed open for most of the run. */
   readonly overdue: readonly Goal[];
   /** By property. */
-  readonly answers: Map<string, Answer>;
+  readonly answers: Map<string, FairRunVerdict>;
 }
 
 export interface WalkTest {
   readonly finding: ProgressFinding | null;
-  readonly answers: Answers;
+  readonly answers: FairRunTally;
   /** Whether a goal was overdue, but the long runs showed no stall. */
   readonly isSlow: boolean;
   /** The properties with an overdue goal, if a limit of the simulation has ended the long runs. */
@@ -96,8 +96,8 @@ export class ProgressTest {
    * Tests a walk, and fair runs from random states of it. A run has at most `stepsMax` steps. No further run begins once
    * the runs together are as long as the walk.
    */
-  afterWalk(path: Path<Ids>, random: Random, stepsMax: number): WalkTest {
-    const answers: Answers = new Map();
+  afterWalk(path: WalkTrace<Ids>, random: Random, stepsMax: number): WalkTest {
+    const answers: FairRunTally = new Map();
     const ended = (finding: ProgressFinding | null): WalkTest => {
       if (finding !== null && finding.kind !== "error")
         addAnswer(answers, finding.goal.check.name, "decided");
@@ -123,7 +123,7 @@ export class ProgressTest {
   }
 
   /** Gives the overdue goals the long runs, and adds the answers for their properties. */
-  #testOverdue({ end, overdue }: Screened, answers: Answers): WalkTest {
+  #testOverdue({ end, overdue }: Screened, answers: FairRunTally): WalkTest {
     const run = this.#stalls.at(end, overdue, PATIENT);
     const open = propertiesOf(run.open);
     for (const property of propertiesOf(overdue))
@@ -138,14 +138,14 @@ export class ProgressTest {
   }
 
   /** Returns the states of a walk in random order, but mostly those first that have an open goal. */
-  #beginnings(end: Point, random: Random): Point[] {
+  #beginnings(end: TracePoint, random: Random): TracePoint[] {
     const points = random.shuffled(pointsAfter(-1, end));
-    const rankOf = ({ since }: Point): number => Number(since.some((index) => index >= 0));
+    const rankOf = ({ since }: TracePoint): number => Number(since.some((index) => index >= 0));
     return random.chance(0.2) ? points : points.sort((a, b) => rankOf(b) - rankOf(a));
   }
 
   /** Adds a few unfair steps, mostly of the node that has just acted. Many liveness bugs need its answer to be lost. */
-  #disturbed(from: Point, random: Random): Seen {
+  #disturbed(from: TracePoint, random: Random): Seen {
     let end = from;
     for (let left = 1 + random.below(DISTURBANCES_MAX); left > 0; left--) {
       const step = this.#moves.unfairStep(end.ids, from.step?.node ?? NO_NODE, random);
@@ -159,7 +159,7 @@ export class ProgressTest {
   }
 
   /** Returns the first lasso or error of a path. */
-  within(path: Path<Ids>): ProgressFinding | null {
+  within(path: WalkTrace<Ids>): ProgressFinding | null {
     return this.#along(path).finding;
   }
 
@@ -167,7 +167,7 @@ export class ProgressTest {
    * Returns the first lasso or error of a path, or else of a fair run from its end. If `patience` is given, a stall
    * counts too. The result depends only on the path.
    */
-  atEndOf(path: Path<Ids>, patience: Patience | null): ProgressFinding | null {
+  atEndOf(path: WalkTrace<Ids>, patience: Patience | null): ProgressFinding | null {
     const { finding, end } = this.#along(path);
     const found = finding ?? this.#screen(end, new Random(0, 0), RUN_STEPS / 4, false).finding;
     if (found !== null || patience === null) return found;
@@ -175,7 +175,7 @@ export class ProgressTest {
     return run.answer === "stalled" ? stallOf(end, run) : null;
   }
 
-  #along({ start, steps }: Path<Ids>): Seen {
+  #along({ start, steps }: WalkTrace<Ids>): Seen {
     let end = this.#goals.first(this.#system.starts[start]);
     let finding = this.#errorAt(end, end.thrower);
     for (const step of steps) {
@@ -188,12 +188,12 @@ export class ProgressTest {
     return { finding: finding ?? named(this.#lassos.stoppingAt(end)), end };
   }
 
-  #screen(from: Point, random: Random, stepsMax: number, seeksStall = true): Screened {
+  #screen(from: TracePoint, random: Random, stepsMax: number, seeksStall = true): Screened {
     const { meter } = this.#options;
     const run = new FairRun(this.#moves, from.ids, drawStyle(this.#moves, random), meter.pace);
     const goals = new RunGoals(this.#goals.all, from);
     let [end, point, lastOpenSweep] = [from, from, 0];
-    const ended = (finding: ProgressFinding | null, cutBy: Answer | null = null): Screened => {
+    const ended = (finding: ProgressFinding | null, cutBy: FairRunVerdict | null = null): Screened => {
       return { finding, end, overdue: [], answers: goals.answers(cutBy) };
     };
     for (const step of run.steps()) {
@@ -223,13 +223,13 @@ export class ProgressTest {
     return goals.filter(({ check }) => !this.#options.known.includes(stallName(check.name)));
   }
 
-  #foundAt(point: Point): ProgressFinding | null {
+  #foundAt(point: TracePoint): ProgressFinding | null {
     return point.thrower === null
       ? named(this.#lassos.loopingAt(point))
       : this.#errorAt(point, point.thrower);
   }
 
-  #errorAt(end: Point, failure: string | null): ProgressFinding | null {
+  #errorAt(end: TracePoint, failure: string | null): ProgressFinding | null {
     return failure === null || this.#options.known.includes(failure) ? null : { kind: "error", failure, end };
   }
 }
@@ -238,16 +238,16 @@ function propertiesOf(goals: readonly Goal[]): string[] {
   return [...new Set(goals.map(({ check }) => check.name))];
 }
 
-function stallOf(end: Point, run: StalledRun): ProgressFinding {
+function stallOf(end: TracePoint, run: StalledRun): ProgressFinding {
   const [goal] = run.open;
   return { kind: "stall", failure: stallName(goal.check.name), goal, end, run };
 }
 
-function named(lasso: Lasso | null): ProgressFinding | null {
+function named(lasso: WalkLasso | null): ProgressFinding | null {
   return lasso && { kind: "lasso", failure: lasso.goal.check.name, ...lasso };
 }
 
 /** Returns the path that shows a finding. `start`: the index of its initial state. */
-export function pathOf(start: number, { end, failure }: ProgressFinding): Path<Ids> {
+export function pathOf(start: number, { end, failure }: ProgressFinding): WalkTrace<Ids> {
   return { start, steps: pointsAfter(0, end).map(({ step }) => step!), failure };
 }

@@ -6,15 +6,15 @@ import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
 import type { Random } from "../random.ts";
 import { Shrinker } from "../shrink.ts";
-import type { Path } from "../system.ts";
-import { Pace } from "./pace.ts";
+import type { WalkTrace } from "../system.ts";
+import { SlowRunLimit } from "./pace.ts";
 import { type ProgressFinding, ProgressTest, pathOf } from "./progress-test.ts";
 import { BRIEF, PATIENT, type StepMeter } from "./stalls.ts";
 
 /** The steps of fair runs that shrinking may take for one set of parameters. */
 const SYSTEM_STEPS_MAX = 30_000;
 
-/** The work of shrinking a whole lasso, whose path is already short; see `Follower.work`. */
+/** The work of shrinking a whole lasso, whose path is already short; see `PlanFollower.work`. */
 const LASSO_WORK_MAX = 20_000;
 
 export class Reproduction {
@@ -26,7 +26,7 @@ export class Reproduction {
   constructor(finding: ProgressFinding, known: readonly string[], mustStop: () => boolean) {
     this.#finding = finding;
     this.#known = known;
-    this.#meter = { steps: 0, mustStop, pace: new Pace() };
+    this.#meter = { steps: 0, mustStop, pace: new SlowRunLimit() };
   }
 
   /** Whether the system that was watched last has used up its steps. */
@@ -44,7 +44,7 @@ export class Reproduction {
   }
 
   /** Returns the path that a report shows for a reproducing path; null if a patient test does not confirm it. */
-  completed(system: ModelSystem, path: Path<Ids>, random: Random): Path<Ids> | null {
+  completed(system: ModelSystem, path: WalkTrace<Ids>, random: Random): WalkTrace<Ids> | null {
     const test = this.#testOf(system);
     const finding = test?.atEndOf(path, this.#finding.kind === "stall" ? PATIENT : null) ?? null;
     if (test === null || finding === null) return null;

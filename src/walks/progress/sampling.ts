@@ -3,7 +3,7 @@
  * and takes no random number from it.
  */
 
-import type { ParameterValues } from "../../search/bounds/declare.ts";
+import type { ParameterAssignment } from "../../search/bounds/declare.ts";
 import type { SearchOptions } from "../../search/options.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { isByName, selectedAmong } from "../../spec/selection.ts";
@@ -12,9 +12,9 @@ import { stallName } from "../failure-names.ts";
 import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
 import { Random } from "../random.ts";
-import type { Path } from "../system.ts";
+import type { WalkTrace } from "../system.ts";
 import { isTestable } from "./goals.ts";
-import { Pace } from "./pace.ts";
+import { SlowRunLimit } from "./pace.ts";
 import { ProgressTest, RUN_STEPS, type WalkTest } from "./progress-test.ts";
 import type { StepMeter } from "./stalls.ts";
 
@@ -48,7 +48,7 @@ export class ProgressSampling {
     );
     this.#batch = batch;
     this.isExclusive = sought.every(({ name }) => tested.includes(name));
-    this.#meter = { steps: 0, mustStop, pace: new Pace() };
+    this.#meter = { steps: 0, mustStop, pace: new SlowRunLimit() };
   }
 
   isTested(walk: number): boolean {
@@ -56,7 +56,12 @@ export class ProgressSampling {
   }
 
   /** Returns null if the walk with this number is not tested. `parameters` are those of the system. */
-  test(system: ModelSystem, path: Path<Ids>, walk: number, parameters: ParameterValues): SampledTest | null {
+  test(
+    system: ModelSystem,
+    path: WalkTrace<Ids>,
+    walk: number,
+    parameters: ParameterAssignment,
+  ): SampledTest | null {
     const { seed, holding, patience } = this.#batch;
     if (!this.isTested(walk)) return null;
     if (!this.#tests.has(system)) {

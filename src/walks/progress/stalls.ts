@@ -5,11 +5,11 @@
 
 import type { ProgressObstacle } from "../../search/methods/simulation-result.ts";
 import type { Ids } from "../model-steps.ts";
-import type { Step } from "../system.ts";
+import type { WalkStep } from "../system.ts";
 import type { FairMoves } from "./fair-moves.ts";
 import { FairRun } from "./fair-run.ts";
-import type { Goal, Goals, Point } from "./goals.ts";
-import type { Pace } from "./pace.ts";
+import type { Goal, Goals, TracePoint } from "./goals.ts";
+import type { SlowRunLimit } from "./pace.ts";
 import { type RunStyle, refutingStyles, stallStyles } from "./run-styles.ts";
 
 /** The sweeps of the long run from a state, and of each other run. */
@@ -38,12 +38,12 @@ export interface StepMeter {
   steps: number;
   readonly mustStop: () => boolean;
   /** Without it, the runs continue however slow the spec becomes. */
-  readonly pace?: Pace;
+  readonly pace?: SlowRunLimit;
 }
 
 export interface Stall {
   readonly goal: Goal;
-  readonly end: Point;
+  readonly end: TracePoint;
   /** The long run. */
   readonly run: StalledRun;
 }
@@ -76,7 +76,7 @@ export class Stalls {
   }
 
   /** Returns the long run if one of the goals `open` stays open in every run from `end`. */
-  at(end: Point, open: readonly Goal[], patience: Patience): StalledRun | NoStall {
+  at(end: TracePoint, open: readonly Goal[], patience: Patience): StalledRun | NoStall {
     const key = [patience.long, end.ids, open.map(({ ordinal }) => ordinal)].join(" ");
     if (this.#known.size >= KNOWN_MAX) this.#known.clear();
     // The shrinker reaches the same states again and again. Walks do not use the cache, or their counts would depend on it.
@@ -86,7 +86,7 @@ export class Stalls {
     return run;
   }
 
-  #runs(end: Point, goals: readonly Goal[], patience: Patience): StalledRun | NoStall {
+  #runs(end: TracePoint, goals: readonly Goal[], patience: Patience): StalledRun | NoStall {
     const [long, ...short] = stallStyles(this.#moves);
     let open = goals;
     for (const style of short.reverse()) {
@@ -101,7 +101,7 @@ export class Stalls {
     return this.#run(end, open, long, patience.long);
   }
 
-  #run(from: Point, goals: readonly Goal[], style: RunStyle, sweepsMax: number): StalledRun | NoStall {
+  #run(from: TracePoint, goals: readonly Goal[], style: RunStyle, sweepsMax: number): StalledRun | NoStall {
     const run = new FairRun(this.#moves, from.ids, style, this.#meter.pace);
     const lastSweeps = new Map<string, number>();
     let [point, open, writtenBytes] = [from, goals, 0];
@@ -135,7 +135,7 @@ export class Stalls {
     return run.obstacle === null ? ended([]) : { answer: run.obstacle, open };
   }
 
-  #bytesWritten(from: Ids, { to }: Step<Ids>): number {
+  #bytesWritten(from: Ids, { to }: WalkStep<Ids>): number {
     const { parts } = this.#moves.system.engine;
     let count = 0;
     for (let slot = 0; slot < to.length; slot++)

@@ -8,17 +8,17 @@ import { boundText } from "../../engine/step/step-text.ts";
 import { Stepper } from "../../engine/step/stepper.ts";
 import type { Violation } from "../../engine/step/trace.ts";
 import { missingFairnessOf } from "../../search/liveness/missing-fairness.ts";
-import { isInside, type Step, traceOf } from "../../search/trace/counterexample.ts";
+import { type EncodedStep, isInside, traceOf } from "../../search/trace/counterexample.ts";
 import { IMPURITY, impure } from "../../spec/errors.ts";
 import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
-import type { Path } from "../system.ts";
-import { isSameState, type Point, pointsAfter } from "./goals.ts";
+import type { WalkTrace } from "../system.ts";
+import { isSameState, pointsAfter, type TracePoint } from "./goals.ts";
 import { type ProgressFinding, ProgressTest } from "./progress-test.ts";
 import { STALL_RUN_COUNT } from "./run-styles.ts";
 import { PATIENT, type StalledRun } from "./stalls.ts";
 
-export interface TestedPath {
+export interface TestedTrace {
   /** The states of the path, including those that a fair run has added. */
   readonly states: readonly Ids[];
   /** Null for an error, which a search of these states reports. */
@@ -28,11 +28,11 @@ export interface TestedPath {
 /** Returns null if the path shows nothing. `known`: the failures that are already reported. */
 export function testedPath(
   system: ModelSystem,
-  path: Path<Ids>,
+  path: WalkTrace<Ids>,
   known: readonly string[],
-): TestedPath | null {
+): TestedTrace | null {
   // After a change of the spec, a guide may lead through a step that stutters, throws or violates a constraint.
-  const isStep = ({ to }: Path<Ids>["steps"][number], at: number): boolean =>
+  const isStep = ({ to }: WalkTrace<Ids>["steps"][number], at: number): boolean =>
     to !== (path.steps[at - 1]?.to ?? system.starts[path.start]) && isInside(system.engine.checks, to);
   if (!path.steps.every(isStep)) return null;
   const meter = { steps: 0, mustStop: () => false };
@@ -76,7 +76,7 @@ function violationOf(system: ModelSystem, finding: ProgressFinding): Violation |
 }
 
 /** Returns the step that leads to a point, with its arguments. */
-function stepTo({ engine: { transitions } }: ModelSystem, { before, step, ids }: Point): Step {
+function stepTo({ engine: { transitions } }: ModelSystem, { before, step, ids }: TracePoint): EncodedStep {
   const { offer, isFault } = step!;
   const instance = transitions.instances[offer.move.ordinal];
   const outcome = transitions

@@ -7,7 +7,7 @@
  */
 import { drawnFor, type Random, Urn } from "../random.ts";
 import { MixedSchedule } from "../schedule.ts";
-import type { Offer, Step, System } from "../system.ts";
+import type { Choice, System, WalkStep } from "../system.ts";
 import type { Schedule } from "../walk.ts";
 
 /** The nodes that get most turns. */
@@ -71,7 +71,7 @@ export class TurnSchedule implements Schedule {
     this.#absence = random.pick([0, 0.5]);
   }
 
-  next<State>(system: System<State>, state: State): Step<State> | null {
+  next<State>(system: System<State>, state: State): WalkStep<State> | null {
     for (; this.#turnCount < TURNS_MAX; this.#turnCount++) {
       this.#turn ??= this.#drawTurn(system.nodes.length);
       const step = this.#nextOfTurn(this.#turn, system, state);
@@ -100,7 +100,7 @@ export class TurnSchedule implements Schedule {
   }
 
   /** Returns null at the end of the turn. */
-  #nextOfTurn<State>(turn: Turn, system: System<State>, state: State): Step<State> | null {
+  #nextOfTurn<State>(turn: Turn, system: System<State>, state: State): WalkStep<State> | null {
     const offers = system.offers(state);
     const events = eventsOf(turn.node, offers, system, state);
     this.#notePowers(turn, events);
@@ -109,7 +109,7 @@ export class TurnSchedule implements Schedule {
     return this.#drawResponse(due, system, state) ?? this.#drawEvent(turn, events);
   }
 
-  #notePowers(turn: Turn, events: readonly Step<unknown>[]): void {
+  #notePowers(turn: Turn, events: readonly WalkStep<unknown>[]): void {
     const countBefore = turn.powers.size;
     for (const { offer } of events) turn.powers.add(offer.move.kind);
     if (turn.stepCount === 0 || turn.powers.size === countBefore) return;
@@ -117,7 +117,7 @@ export class TurnSchedule implements Schedule {
     else turn.isSilent ||= this.#random.chance(this.#silence);
   }
 
-  #mustWait({ node, absent, isSilent, audience }: Turn, { move, content }: Offer): boolean {
+  #mustWait({ node, absent, isSilent, audience }: Turn, { move, content }: Choice): boolean {
     if (move.role !== "delivery") return false;
     const message = content + move.ordinal;
     if (!this.#waits.has(message)) {
@@ -128,7 +128,11 @@ export class TurnSchedule implements Schedule {
   }
 
   /** Draws a delivery, or a local step that spends no budget, such as a write to disk. */
-  #drawResponse<State>(offers: readonly Offer[], system: System<State>, state: State): Step<State> | null {
+  #drawResponse<State>(
+    offers: readonly Choice[],
+    system: System<State>,
+    state: State,
+  ): WalkStep<State> | null {
     const urn = new Urn(
       this.#random,
       offers.map(({ move }) => (move.role === "delivery" ? 1 : LOCAL)),
@@ -143,7 +147,7 @@ export class TurnSchedule implements Schedule {
     return null;
   }
 
-  #drawEvent<State>(turn: Turn, events: readonly Step<State>[]): Step<State> | null {
+  #drawEvent<State>(turn: Turn, events: readonly WalkStep<State>[]): WalkStep<State> | null {
     if (turn.eventsLeft === 0 || events.length === 0) return null;
     const event =
       events[this.#random.index(events.map(({ offer }) => (turn.taken.has(offer.move.kind) ? REPEATED : 1)))];
@@ -156,10 +160,10 @@ export class TurnSchedule implements Schedule {
 /** Returns the enabled events of a node. `offers` are those of the state. */
 export function eventsOf<State>(
   node: number,
-  offers: readonly Offer[],
+  offers: readonly Choice[],
   system: System<State>,
   state: State,
-): Step<State>[] {
+): WalkStep<State>[] {
   return offers
     .filter(({ move }) => move.role === "local" && move.from === node)
     .flatMap((offer) => system.steps(state, offer))

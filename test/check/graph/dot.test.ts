@@ -2,7 +2,7 @@
 import { Graphviz } from "@hpcc-js/wasm-graphviz";
 import { describe, expect, test } from "vitest";
 import { type DotRun, dotGraph } from "../../../src/check/graph/dot.ts";
-import type { GraphState, GraphStep, StateGraph } from "../../../src/check/graph/graph.ts";
+import type { ExploredGraph, GraphState, GraphStep } from "../../../src/check/graph/graph.ts";
 
 const RUN: DotRun = {
   spec: "lights",
@@ -32,7 +32,7 @@ function step(from: number, to: number, action: string, changes: Partial<GraphSt
   return { from, to, action, fault: false, violated: [], ...changes };
 }
 
-const EVERYTHING: StateGraph = {
+const EVERYTHING: ExploredGraph = {
   states: [
     state(1, { initial: true, state: { light: { "#map": [["n1", "red"]] }, x: 1 } }),
     state(2, { state: { light: { "#map": [["n1", "green"]] }, x: 1 }, violated: ["Agreement(n1)", "Other"] }),

@@ -2,10 +2,10 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
+  type ExploredGraph,
   exploreGraph,
   type GraphOptions,
   type GraphState,
-  type StateGraph,
 } from "../../../src/check/graph/graph.ts";
 import { Stepper } from "../../../src/engine/step/stepper.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
@@ -13,7 +13,7 @@ import { declareTable } from "../../fixtures/random-spec.ts";
 import { explore, modelOf } from "../../support/engine.ts";
 import { table } from "../../support/tables.ts";
 
-function graphOf(model: Model, options: Partial<GraphOptions> = {}): StateGraph {
+function graphOf(model: Model, options: Partial<GraphOptions> = {}): ExploredGraph {
   const graph = exploreGraph(model, {
     statesMax: 2000,
     depthMax: null,
@@ -25,7 +25,7 @@ function graphOf(model: Model, options: Partial<GraphOptions> = {}): StateGraph 
   return graph;
 }
 
-const numbersOf = (graph: StateGraph, wanted: (state: GraphState) => boolean): number[] =>
+const numbersOf = (graph: ExploredGraph, wanted: (state: GraphState) => boolean): number[] =>
   graph.states.filter(wanted).map(({ number }) => number);
 
 /** x goes up to 3 by one or by two; 4 and more is outside. */

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import {
-  type Budgets,
   combinationsOf,
+  type FaultCounts,
   minimalFaults,
 } from "../../../src/check/minimal-faults/minimal-faults.ts";
 import type { CheckReport } from "../../../src/report/formats/json.ts";
@@ -14,7 +14,7 @@ import { dscheck, ROOT, Scratch } from "../../cli/binary.ts";
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
-const isWithin = (few: Budgets, many: Budgets): boolean =>
+const isWithin = (few: FaultCounts, many: FaultCounts): boolean =>
   Object.entries(few).every(([name, count]) => count <= many[name]!);
 
 test("finds all minimal combinations that violate each property, and checks nothing twice", async () => {
@@ -29,10 +29,10 @@ test("finds all minimal combinations that violate each property, and checks noth
       fc.array(fc.array(budgets, { maxLength: 3 }), { minLength: 1, maxLength: 3 }),
       async (limits, causes) => {
         // A property breaks wherever one of its causes is within the budgets.
-        const breaks = (at: number, given: Budgets): boolean =>
+        const breaks = (at: number, given: FaultCounts): boolean =>
           causes[at]!.some((cause) => isWithin(cause, given));
         const names = causes.map((_, at) => `P${at}`);
-        const check = async (given: Budgets, checked: readonly string[]): Promise<CheckReport> => {
+        const check = async (given: FaultCounts, checked: readonly string[]): Promise<CheckReport> => {
           const broken = checked.filter((name) => breaks(names.indexOf(name), given));
           return {
             properties: checked.map((name) => ({

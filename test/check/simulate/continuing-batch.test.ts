@@ -4,9 +4,9 @@ import { checkOptions } from "../../../src/check/options/options.ts";
 import { simulate } from "../../../src/check/simulate/simulate.ts";
 import type { Search } from "../../../src/check/simulate/state.ts";
 import { causesInWords } from "../../../src/report/text/findings.ts";
-import type { Task } from "../../../src/search/methods/search-kind.ts";
+import type { WorkerTask } from "../../../src/search/methods/search-kind.ts";
 import type { SearchResult } from "../../../src/search/result.ts";
-import { type Candidate, emptyReport } from "../../../src/walks/batch.ts";
+import { emptyReport, type UnconfirmedFailure } from "../../../src/walks/batch.ts";
 import { result, run, violation } from "../../report/results.ts";
 
 const loadedInfo = run({
@@ -17,7 +17,7 @@ const stoppedBy = (by: "sample" | "states" | "interrupt"): SearchResult =>
   result({ verdict: "stopped", stopped: { by, message: "", growing: "" } });
 
 /** Returns the shrunk failure of a walk. */
-function candidate(walk: number, failure: string, isHalfShrunk = false): Candidate {
+function candidate(walk: number, failure: string, isHalfShrunk = false): UnconfirmedFailure {
   const name = `${failure} at Sync`;
   const cause = { finding: name, name, ownName: name, subject: failure, site: name, needs: [] };
   const caused = { cause, failure, isWarning: false, ...(isHalfShrunk && { isHalfShrunk }) };
@@ -25,9 +25,9 @@ function candidate(walk: number, failure: string, isHalfShrunk = false): Candida
 }
 
 /** Runs a timed simulation whose walks report `candidates`. If it `isInterrupted`, no confirmation ends in time. */
-async function simulated(candidates: readonly Candidate[], isInterrupted = false) {
-  const kinds: Task[] = [];
-  const foundBy = (task: Task | undefined): SearchResult => {
+async function simulated(candidates: readonly UnconfirmedFailure[], isInterrupted = false) {
+  const kinds: WorkerTask[] = [];
+  const foundBy = (task: WorkerTask | undefined): SearchResult => {
     if (task?.name === "sample") return stoppedBy(task.widthMax === undefined ? "states" : "sample");
     if (isInterrupted) return stoppedBy("interrupt");
     if (task?.name !== "guided") return result({ verdict: "stopped" });

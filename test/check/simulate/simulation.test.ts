@@ -5,12 +5,12 @@ import { isMet } from "../../../src/check/errors/exit-code.ts";
 import { checkOptions, type RawOptions } from "../../../src/check/options/options.ts";
 import { simulate } from "../../../src/check/simulate/simulate.ts";
 import { judgementOf } from "../../../src/report/conclusion.ts";
-import type { Task } from "../../../src/search/methods/search-kind.ts";
+import type { WorkerTask } from "../../../src/search/methods/search-kind.ts";
 import type { PropertyResult, SearchResult } from "../../../src/search/result.ts";
 import { TLA_DECLARATION } from "../../../src/search/spec-calls.ts";
 import type { WalkBatch } from "../../../src/walks/batch.ts";
 import { emptyReport, type WalkReport } from "../../../src/walks/batch.ts";
-import type { Answer } from "../../../src/walks/progress/answers.ts";
+import type { FairRunVerdict } from "../../../src/walks/progress/answers.ts";
 import { result, violation } from "../../report/results.ts";
 
 const sampled = { width: 1000, seed: 1 };
@@ -21,7 +21,7 @@ const CANDIDATE = { walk: 0, failure: "Safe", route: { guide: "0.1", keepsIgnore
 
 const searched = (found: SearchResult) => ({ found, loadedInfo: null });
 
-function labelOf(task: Task | undefined): string | number {
+function labelOf(task: WorkerTask | undefined): string | number {
   if (task?.name === "sample") return task.widthMax ?? task.width;
   return task?.name === "guided" ? task.guide : task ? "walks" : "levels";
 }
@@ -201,9 +201,10 @@ async function withProgressReports(reports: Partial<WalkReport>[]) {
   return { found, firstWalks };
 }
 
-const answered = (...answers: Answer[]) => new Map([["Done", new Map(answers.map((one) => [one, 1]))]]);
+const answered = (...answers: FairRunVerdict[]) =>
+  new Map([["Done", new Map(answers.map((one) => [one, 1]))]]);
 
-test.each<[Answer[], boolean]>([
+test.each<[FairRunVerdict[], boolean]>([
   [[], false],
   [["stopped"], false],
   [["large"], false],

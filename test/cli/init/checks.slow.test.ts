@@ -8,13 +8,13 @@ import patterns from "../../../specs/patterns/index.ts";
 import type { Config } from "../../../src/changes/gate/config.ts";
 import { loadDefaultExport } from "../../../src/check/load/load-spec.ts";
 import { PAPER_PROTOCOLS } from "../../../src/cli/init/paper-protocols.ts";
-import { type Start, startOf } from "../../../src/cli/init/start.ts";
+import { type Starter, startOf } from "../../../src/cli/init/start.ts";
 import type { Spec } from "../../../src/spec/define-spec.ts";
 import { Scratch } from "../binary.ts";
 import { withEdits } from "./mistakes/mistake.ts";
 import { MISTAKES, PROJECTS, writeProject } from "./mistakes/projects.ts";
 
-async function loaded(start: Start) {
+async function loaded(start: Starter) {
   const scratch = new Scratch();
   onTestFinished(() => scratch.remove());
   const config = (await loadDefaultExport(writeProject(scratch, start))) as Config;

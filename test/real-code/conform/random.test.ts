@@ -9,7 +9,7 @@ import { explainerOf } from "../../../src/real-code/conform/explain.ts";
 import { mergedLog } from "../../../src/real-code/conform/logs/logs.ts";
 import { failureFinder } from "../../../src/real-code/conform/properties.ts";
 import { search } from "../../../src/real-code/conform/search.ts";
-import { Steps } from "../../../src/real-code/conform/steps.ts";
+import { StepMatcher } from "../../../src/real-code/conform/steps.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
 import { NETWORK_KINDS } from "../../../src/spec/networks.ts";
 import { seedCount } from "../../support/full.ts";
@@ -174,7 +174,7 @@ function searched(
     events.map((event, line) => ({ file: `${file}`, line, text: "", event })),
   );
   const log = mergedLog(files, reader, null);
-  const steps = new Steps(model);
+  const steps = new StepMatcher(model);
   const { stuck, frontier, lineCount, stoppedBy } = search({
     log,
     steps,

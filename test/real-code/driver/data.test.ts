@@ -9,7 +9,7 @@ import { readHello } from "../../../src/real-code/driver/hello.ts";
 import { connectInProcess } from "../../../src/real-code/driver/in-process.ts";
 import { jsonLines, readLines } from "../../../src/real-code/driver/lines.ts";
 import { plainJson } from "../../../src/real-code/driver/plain-json.ts";
-import { Driver, type Result } from "../../../src/real-code/driver/protocol.ts";
+import { Driver, type DriverReply } from "../../../src/real-code/driver/protocol.ts";
 import { strayLineFailure } from "../../../src/real-code/driver/stray-line.ts";
 import { parseScript } from "../../../src/real-code/replay/script.ts";
 import { assert, takeFailure } from "../../../src/spec/errors.ts";
@@ -85,7 +85,7 @@ describe("plain JSON", () => {
 });
 
 describe("a driver function", () => {
-  function resultOf(go: () => unknown): Result {
+  function resultOf(go: () => unknown): DriverReply {
     const create = () => ({ inputs: { go }, deliver() {}, view: () => ({}), digest: () => "" });
     const driver = new Driver(connectInProcess(create, 1), 1);
     const command = driver.input("go");

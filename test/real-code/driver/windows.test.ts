@@ -5,7 +5,11 @@ import { readdirSync } from "node:fs";
 import { afterAll, describe, expect, test, vi } from "vitest";
 import { recipeOf } from "../../../src/cli/bugs/driver-build.ts";
 import { nameExecutable, windowsCommands } from "../../../src/cli/bugs/windows-build.ts";
-import { killTree, type Start, windowsStart } from "../../../src/real-code/driver/windows-processes.ts";
+import {
+  killTree,
+  type SpawnArguments,
+  windowsStart,
+} from "../../../src/real-code/driver/windows-processes.ts";
 import { Scratch } from "../../cli/binary.ts";
 
 const scratch = new Scratch();
@@ -50,7 +54,8 @@ describe("a driver's command", () => {
     "C:\\a b\\node.exe",
   ];
   const place = { cwd: "C:\\work", env: { Path: 'C:\\shims;"C:\\a b";', PATHEXT: ".EXE;.BAT;.CMD" } };
-  const startOf = (command: string): Start => windowsStart(command, place, (file) => files.includes(file));
+  const startOf = (command: string): SpawnArguments =>
+    windowsStart(command, place, (file) => files.includes(file));
 
   test.each([
     ["./driver", "C:\\work\\driver.exe", ""],

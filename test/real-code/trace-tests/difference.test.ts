@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { Map as ImmutableMap, Set as ImmutableSet, List, Record } from "immutable";
 import { expect, test } from "vitest";
 import type { Itf } from "../../../src/engine/step/trace.ts";
-import { Comparison, PARTIAL_LEVELS } from "../../../src/real-code/trace-tests/follow/difference.ts";
+import { PARTIAL_LEVELS, ValueComparison } from "../../../src/real-code/trace-tests/follow/difference.ts";
 import { plainCopy } from "../../../src/real-code/trace-tests/plain-data.ts";
 
 const SERVER: Itf = {
@@ -17,7 +17,7 @@ const STATE: Itf = { server: { "#map": [["n1", SERVER]] }, requests: 0 };
 
 function pathOfDifference(server: unknown): string | null {
   return (
-    new Comparison()
+    new ValueComparison()
       .difference(STATE, { server: { n1: server } }, PARTIAL_LEVELS)
       ?.path.replace(".server[n1]", "") ?? null
   );
@@ -68,7 +68,7 @@ test.each([
   [{ "#map": [[{ a: 1, b: 2 }, true]] }, new Map([[{ b: 2, a: 1 }, true]])],
   [[], {}],
 ])("%j equals %o", (expected, actual) => {
-  expect(new Comparison().difference(expected, actual)).toBeNull();
+  expect(new ValueComparison().difference(expected, actual)).toBeNull();
 });
 
 const { value: VALUES } = fc.letrec<{ value: Itf }>((tie) => ({
@@ -86,8 +86,10 @@ test("two values have no difference exactly if their plain data are equal", () =
   const textOf = (value: Itf) =>
     JSON.stringify(plainCopy(value), (_, item) => (typeof item === "bigint" ? "big" : item));
   const property = fc.property(VALUES, VALUES, (one, other) => {
-    expect(new Comparison().difference(one, plainCopy(one))).toBeNull();
-    expect(new Comparison().difference(one, plainCopy(other)) === null).toBe(textOf(one) === textOf(other));
+    expect(new ValueComparison().difference(one, plainCopy(one))).toBeNull();
+    expect(new ValueComparison().difference(one, plainCopy(other)) === null).toBe(
+      textOf(one) === textOf(other),
+    );
   });
   fc.assert(property, { seed: 1, numRuns: 500 });
 });

@@ -1,7 +1,7 @@
 /** Values that grow with the rounds, in a search for any number of rounds. */
 import { List } from "immutable";
 import { describe, expect, test } from "vitest";
-import { Growth, REFUSAL_BOXES } from "../../../src/reduce/advice/growth.ts";
+import { EndlessGrowth, REFUSAL_BOXES } from "../../../src/reduce/advice/growth.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
 import {
   acting,
@@ -45,7 +45,7 @@ describe("a log that gets an entry with each term", () => {
     ["under a limit on states", { ...NO_LIMITS, statesMax: 1e6 }, REFUSAL_BOXES, false],
     ["under a limit on time", { ...NO_LIMITS, secondsMax: 60 }, REFUSAL_BOXES, false],
   ] as const)("is only named %s", ([, limits, boxCount, hasViolation]) => {
-    const growth = new Growth(growing(withTerms(Infinity)), limits);
+    const growth = new EndlessGrowth(growing(withTerms(Infinity)), limits);
     growth.expectEnd(boxCount, hasViolation);
     expect(growth.explain()).toEqual([expect.stringMatching(PLACED)]);
   });
@@ -60,7 +60,7 @@ test.for<[string, () => Model, string | null]>([
   ["a linked log", () => growing((me) => me.set("log", List([me.log]) as never)), "lets server.log grow"],
   ["a counter", () => growing((me) => me.set("data", me.data + 1)), "lets server.data grow"],
 ])("%s is not refused", ([, model, advice]) => {
-  const growth = new Growth(model(), NO_LIMITS);
+  const growth = new EndlessGrowth(model(), NO_LIMITS);
   growth.expectEnd(REFUSAL_BOXES, false);
   expect(growth.explain()).toEqual(advice === null ? [] : [expect.stringContaining(advice)]);
 });

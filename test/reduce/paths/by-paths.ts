@@ -6,7 +6,7 @@ import { PathsProgram } from "../../../src/reduce/paths/program.ts";
 import { FOR_MESSAGES, followPlanHere } from "../../../src/search/attempt/in-thread.ts";
 import { caseBoard } from "../../../src/search/methods/case-board.ts";
 import { type SearchOptions, withPlan } from "../../../src/search/options.ts";
-import { type Outcomes, wipeMemory } from "../../../src/search/worker.ts";
+import { type SearchData, wipeMemory } from "../../../src/search/worker.ts";
 import { takeSpecError } from "../../../src/spec/errors.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
 import { type Explored, reusedMemory, searchOptions, type TestOptions } from "../../support/engine.ts";
@@ -32,7 +32,7 @@ export function byPaths(
 }
 
 function attempt(model: Model, options: SearchOptions, memory: ReturnType<typeof reusedMemory>): Explored {
-  const reported: Outcomes[] = [];
+  const reported: SearchData[] = [];
   const violations: Violation[] = [];
   takeSpecError();
   const setup = { memory, worker: 0, options, board: caseBoard(options.memoryBytesMax) };

@@ -1,7 +1,7 @@
 /** The end of a trace in the terminal: the nodes side by side. */
 import { expect, test } from "vitest";
 import type { Itf, ReadValue, Violation } from "../../../src/engine/step/trace.ts";
-import type { Declared } from "../../../src/report/run-info.ts";
+import type { DeclaredModel } from "../../../src/report/run-info.ts";
 import { paintFor } from "../../../src/report/text/style.ts";
 import { violationLines, whyLines } from "../../../src/report/text/trace-text.ts";
 import { run, step, violation } from "../results.ts";
@@ -20,7 +20,7 @@ const read = (what: string, writtenAt: number, side: ReadValue["side"] = "after"
 });
 const logOf = (...terms: readonly number[]): Itf => terms.map((term, at) => ({ command: at, term }));
 
-function runWith(count: number, more: Partial<Declared> = {}) {
+function runWith(count: number, more: Partial<DeclaredModel> = {}) {
   const idSets = [{ name: "nodes", ordered: false, members: namesOf(count) }];
   return run({ declared: { ...run().declared, idSets, ...more } });
 }

@@ -8,7 +8,7 @@ import { describe, expect, test, vi } from "vitest";
 import { StateSpace } from "../../../src/engine/state-space.ts";
 import { STOP } from "../../../src/engine/stop.ts";
 import { CONTROL } from "../../../src/engine/store/memory.ts";
-import { BreadthFirst } from "../../../src/search/bfs/breadth-first.ts";
+import { BreadthFirstPass } from "../../../src/search/bfs/breadth-first.ts";
 import type { StoredSearch } from "../../../src/search/checkpoint/checkpoint.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
 import type { ModelValue } from "../../../src/spec/values/ids.ts";
@@ -247,7 +247,7 @@ test("a search that is killed after its states got another layout continues with
     m.invariant("Other", (s) => s.get(x) !== 7 || s.get(y) !== 46);
   });
   const found = resumedAfterKill(model, (search) => {
-    const work = vi.spyOn(BreadthFirst.prototype, "work").mockImplementation(() => {
+    const work = vi.spyOn(BreadthFirstPass.prototype, "work").mockImplementation(() => {
       throw new Error("killed");
     });
     expect(search).toThrow("killed");

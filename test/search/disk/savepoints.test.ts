@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 import { Savepoint } from "../../../src/engine/store/savepoint.ts";
-import { BreadthFirst } from "../../../src/search/bfs/breadth-first.ts";
+import { BreadthFirstPass } from "../../../src/search/bfs/breadth-first.ts";
 import { DISK } from "../../../src/search/disk/control.ts";
 import { explore, modelOf, reusedMemory } from "../../support/engine.ts";
 import { keeping } from "../../support/resumption.ts";
@@ -14,8 +14,8 @@ test("a savepoint that is being written when states first go to disk is given up
   const memory = reusedMemory(model, 3, true);
   const savepoint = new Savepoint(memory);
   const read: Int32Array[] = [];
-  const { refresh } = BreadthFirst.prototype;
-  vi.spyOn(BreadthFirst.prototype, "refresh").mockImplementation(function (this: BreadthFirst) {
+  const { refresh } = BreadthFirstPass.prototype;
+  vi.spyOn(BreadthFirstPass.prototype, "refresh").mockImplementation(function (this: BreadthFirstPass) {
     refresh.call(this);
     const words = savepoint.read();
     if (words !== null) read.push(words);

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { ByteStrings } from "../../../src/search/disk/byte-strings.ts";
 import { MergedStates } from "../../../src/search/disk/merged-states.ts";
 import { decodeState, encodeState, stateBytesMax } from "../../../src/search/disk/state-bytes.ts";
-import { StateReader } from "../../../src/search/disk/state-reader.ts";
+import { SegmentReader } from "../../../src/search/disk/state-reader.ts";
 import { StateWriter } from "../../../src/search/disk/state-writer.ts";
 import { MemoryStorage } from "../../support/storage.ts";
 
@@ -32,7 +32,7 @@ function sorted(given: readonly (readonly number[])[]): Buffer[] {
 }
 
 /** A segment of a file behind another one. */
-function written(storage: MemoryStorage, file: string, given: readonly (readonly number[])[]): StateReader {
+function written(storage: MemoryStorage, file: string, given: readonly (readonly number[])[]): SegmentReader {
   const writer = new StateWriter(storage, file, BYTES_MAX);
   writer.beginSegment();
   writer.add(Uint8Array.of(1, 2, 3), 0, 3);
@@ -40,7 +40,7 @@ function written(storage: MemoryStorage, file: string, given: readonly (readonly
   writer.beginSegment();
   for (const string of sorted(given)) writer.add(string, 0, string.length);
   writer.flush();
-  return new StateReader(storage, { file, position, byteCount: writer.position - position }, BYTES_MAX);
+  return new SegmentReader(storage, { file, position, byteCount: writer.position - position }, BYTES_MAX);
 }
 
 test("a state is read as it was written, and sorted as its ids are", () => {

@@ -1,7 +1,7 @@
 /** Properties of the table of plans, on every plan that any sequence of objections reaches. */
 
 import { expect, test } from "vitest";
-import type { Objection, Reason } from "../../../src/engine/objections/objection.ts";
+import type { Objection, ObjectionReason } from "../../../src/engine/objections/objection.ts";
 import type { Manifest } from "../../../src/search/checkpoint/checkpoint-file.ts";
 import { marksOf, storedPlan } from "../../../src/search/checkpoint/stored-plan.ts";
 import { nextPlan, REFINEMENTS_MAX, REFUSED } from "../../../src/search/plan/next-plan.ts";
@@ -20,7 +20,7 @@ import type { IgnoreOff } from "../../../src/spec/state/ignoring.ts";
 const network = { network: "net", because: "" };
 
 /** The compiler demands a row for each reason. A spec has finitely many shortcuts and networks; this one has one of each. */
-const DETAILS: Record<Reason, object> = {
+const DETAILS: Record<ObjectionReason, object> = {
   "unlimited-rounds": {},
   "hiding-shortcuts": { shortcuts: [{ shortcut: "one" }] },
   "large-collection": { splits: {} },
@@ -148,12 +148,12 @@ test("a checkpoint of 0.8.0 gets a new limit if it follows a false m.ignore", ()
   expect(limitWith({ network: "net", because: "x", refusal: "false" })).toBe(1_400_000);
 });
 
-test.for<[Reason, unknown]>([
+test.for<[ObjectionReason, unknown]>([
   ["stale-effect", REFUSED],
   ["long-search", expect.objectContaining({ method: "relaxed", sendsEarly: true })],
   ["no-real-trace", expect.objectContaining({ method: "relaxed", sendsEarly: false })],
 ])("the objection %s waits for the bug finder", ([reason, expected]) => {
-  const after = (plan: Plan, given: Reason) =>
+  const after = (plan: Plan, given: ObjectionReason) =>
     nextPlan(plan, OBJECTIONS.find((one) => one.reason === given)!) as Plan;
   const finding = after({ ...FIRST_PLANS[0], method: "relaxed" }, reason);
   expect([finding.method, isRefuting(finding)]).toEqual(["simulation", true]);

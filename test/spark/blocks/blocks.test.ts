@@ -8,7 +8,7 @@ import { value } from "../../../src/index.ts";
 import { BlockWriter } from "../../../src/spark/blocks/block-writer.ts";
 import { PartIndex } from "../../../src/spark/blocks/part-index.ts";
 import { decodeBlock } from "../../../src/spark/blocks/state-block.ts";
-import { StateReader } from "../../../src/spark/blocks/state-reader.ts";
+import { BlockReader } from "../../../src/spark/blocks/state-reader.ts";
 import { Merge } from "../../../src/spark/merge.ts";
 import { exploreOnCluster } from "../../support/cluster.ts";
 import { modelOf } from "../../support/engine.ts";
@@ -31,7 +31,7 @@ function blockOf(states: readonly State[]): Uint8Array {
 function textsIn(bytes: Uint8Array): string[] {
   const index = new PartIndex();
   const block = decodeBlock(bytes);
-  const reader = new StateReader(block, index.numbersOf(block, true));
+  const reader = new BlockReader(block, index.numbersOf(block, true));
   return Array.from({ length: block.stateCount }, () => {
     reader.next();
     return textOf(Array.from(reader.state, (part) => index.bytesOf(part)));
@@ -79,7 +79,7 @@ test("a merge tells apart states with equal hashes", () => {
     writer.add(state);
   }
   const block = writer.finish();
-  const reader = new StateReader(decodeBlock(block), Int32Array.from(parts));
+  const reader = new BlockReader(decodeBlock(block), Int32Array.from(parts));
   expect(new Set(Array.from({ length: count }, () => reader.next())).size).toBeLessThan(count);
   const merge = new Merge();
   merge.add(block);

@@ -1,15 +1,15 @@
 /** The number of partitions on a simulated cluster, with a simulated clock. On real Spark: test/spark/real/configured.test.ts. */
 import { expect, test } from "vitest";
-import type { Frame } from "../../../src/spark/frames.ts";
+import type { SparkFrame } from "../../../src/spark/frames.ts";
 import { Executors } from "../../../src/spark/setup/executors.ts";
 import { choosePartitions } from "../../../src/spark/setup/partitions.ts";
-import { configuredTasks, type Settings } from "../../../src/spark/setup/settings.ts";
+import { configuredTasks, type SparkSettings } from "../../../src/spark/setup/settings.ts";
 
 const STANDALONE = "master=spark://127.0.0.1:7077";
 const DYNAMIC = "dynamicAllocation.enabled=true";
 const MAXIMUM = `${DYNAMIC} dynamicAllocation.maxExecutors`;
 
-function settingsOf(line: string): Settings {
+function settingsOf(line: string): SparkSettings {
   return Object.fromEntries(line.split(" ").map((setting) => `spark.${setting}`.split("=")));
 }
 
@@ -18,7 +18,7 @@ type Growth = (seconds: number, demanded: number) => number;
 
 function clusterOf(line: string, growth: Growth) {
   const state = { seconds: 0, demanded: 0, lines: [] as string[] };
-  const ask = async <Head>({ tasks }: { readonly tasks?: number }): Promise<Frame<Head>> => {
+  const ask = async <Head>({ tasks }: { readonly tasks?: number }): Promise<SparkFrame<Head>> => {
     state.demanded = tasks ?? state.demanded;
     return { head: { tasks: growth(state.seconds, state.demanded) } as Head, data: Buffer.alloc(0) };
   };

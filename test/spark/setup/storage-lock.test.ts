@@ -1,15 +1,15 @@
 /** The lock on --storage, with a simulated clock. On real Spark: test/spark/real/lock.test.ts. */
 import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { type Holder, thisProcess } from "../../../src/base/os/lock-holder.ts";
-import { type Claim, StorageLock } from "../../../src/spark/setup/storage-lock.ts";
+import { type LockHolder, thisProcess } from "../../../src/base/os/lock-holder.ts";
+import { type LockRecord, StorageLock } from "../../../src/spark/setup/storage-lock.ts";
 
-const REMOTE: Holder = { pid: 7, started: "1", host: "far", place: "far" };
+const REMOTE: LockHolder = { pid: 7, started: "1", host: "far", place: "far" };
 
 /** `renewedAt` returns the second of the other command's last renewal, or null once it has released its claim. */
-function storageWith(holder: Holder, renewedAt: (now: number) => number | null) {
+function storageWith(holder: LockHolder, renewedAt: (now: number) => number | null) {
   const state = { seconds: 0, names: ["other"], lines: [] as string[] };
-  const claimsOf = (name: string): Claim[] => {
+  const claimsOf = (name: string): LockRecord[] => {
     const seconds = name === "other" ? renewedAt(state.seconds) : 0;
     return seconds === null ? [] : [{ name, holder, application: "app-1", renewedMs: 1000 * seconds }];
   };

@@ -1,7 +1,7 @@
 /** The tree of our parser as an outline: nested lists that have the structure of a module and nothing of its layout. */
 import { TlaError } from "../../../src/tla/errors.ts";
 import { parseModule } from "../../../src/tla/syntax/parser.ts";
-import type { BoundSyntax, Expression, Name, Unit } from "../../../src/tla/syntax/tree.ts";
+import type { BoundSyntax, Expression, Name, UnitSyntax } from "../../../src/tla/syntax/tree.ts";
 
 export type Outline = string | readonly Outline[];
 
@@ -16,7 +16,7 @@ export function ourOutline(text: string): Outline | TlaError {
 
 const namesOf = (all: readonly Name[]): string[] => all.map(({ name }) => name);
 
-function ofUnit(unit: Unit): Outline {
+function ofUnit(unit: UnitSyntax): Outline {
   switch (unit.kind) {
     case "module":
       return ["module", unit.name, namesOf(unit.extended), ...unit.units.map(ofUnit)];

@@ -3,12 +3,12 @@ import { expect, test } from "vitest";
 import type { StateGraph } from "../../../src/spec/model/formulas.ts";
 import { runSatisfying } from "../../../src/tla/temporal/fair-cycle.ts";
 import {
-  type Atom,
+  type AtomicProposition,
   always,
   and,
   eventually,
-  type Formula,
   holds,
+  type LtlFormula,
   not,
   or,
 } from "../../../src/tla/temporal/formula.ts";
@@ -36,14 +36,14 @@ interface Run {
 }
 
 /** A formula, and its meaning at each position of a run, which owes nothing to the code under test. */
-type Written = readonly [Formula, (run: Run) => boolean[]];
+type Written = readonly [LtlFormula, (run: Run) => boolean[]];
 
 function atomOf(random: Random, isStep: boolean): Written {
   const bits = random(2 ** 16);
   const isTrue = (from: number, to: number): boolean =>
     isStep ? from !== to && ((bits >> (from * STATES + to)) & 1) === 1 : ((bits >> from) & 1) === 1;
   return [
-    holds({ isStep, test: isTrue as unknown as Atom["test"] }),
+    holds({ isStep, test: isTrue as unknown as AtomicProposition["test"] }),
     ({ states, loopTo }) => states.map((state, at) => isTrue(state, states[at + 1] ?? states[loopTo]!)),
   ];
 }

@@ -1,8 +1,8 @@
 /** The walks of --simulate on plain TLA+ values: their steps, checks and schedule. */
 import { describe, expect, test } from "vitest";
-import type { PlainState } from "../../../src/spec/front-end/plain-steps.ts";
+import type { FrontEndState } from "../../../src/spec/front-end/plain-steps.ts";
 import { textOf } from "../../../src/tla/values/text.ts";
-import type { Value } from "../../../src/tla/values/value.ts";
+import type { TlaValue } from "../../../src/tla/values/value.ts";
 import type { PlainOffer } from "../../../src/walks/plain/deliveries.ts";
 import { PlainSchedule } from "../../../src/walks/plain/plain-schedule.ts";
 import { PlainSystem } from "../../../src/walks/plain/plain-system.ts";
@@ -35,8 +35,8 @@ function walksOf(one: TlaCase, count: number, depth: number, known: readonly str
 function levelsOf(one: TlaCase): number[] {
   const { system } = systemOf(one);
   const seen = new Set<string>();
-  const isNew = ({ values }: PlainState): boolean =>
-    seen.size < seen.add(values.map((value) => textOf(value as Value)).join()).size;
+  const isNew = ({ values }: FrontEndState): boolean =>
+    seen.size < seen.add(values.map((value) => textOf(value as TlaValue)).join()).size;
   const counts: number[] = [];
   for (let level = system.starts.filter(isNew); level.length > 0;) {
     counts.push(level.length);

@@ -5,7 +5,7 @@ import type { RunInfo } from "../../../src/report/run-info.ts";
 import type { SearchResult } from "../../../src/search/result.ts";
 import { searchInThreads } from "../../../src/search/search.ts";
 import { backgroundSearch } from "../../../src/viewer/explore/background-search.ts";
-import { Session } from "../../../src/viewer/explore/session.ts";
+import { ExploreSession } from "../../../src/viewer/explore/session.ts";
 import { result, run } from "../../report/results.ts";
 import { DEFAULTS } from "../../support/engine.ts";
 
@@ -13,7 +13,10 @@ vi.mock("../../../src/search/search.ts", () => ({ searchInThreads: vi.fn() }));
 
 test("Stop ends the search as a time limit does, because an interrupt would not wait for traces", async () => {
   vi.mocked(searchInThreads).mockRejectedValue(new Error("ended"));
-  const session = new Session(dieHard.instantiate({}), { placeOf: () => null, rewrite: (text) => text });
+  const session = new ExploreSession(dieHard.instantiate({}), {
+    placeOf: () => null,
+    rewrite: (text) => text,
+  });
   const background = backgroundSearch(session, { moduleUrl: "", parameters: {} }, DEFAULTS, run());
   background.start();
   const { isTimeUp, signal } = vi.mocked(searchInThreads).mock.calls[0]![2]!;
@@ -26,7 +29,10 @@ test("Stop ends the search as a time limit does, because an interrupt would not 
 async function statusAfter(facts: Partial<SearchResult>, info: Partial<RunInfo> = {}): Promise<string> {
   const { verdict: _, ...found } = result(facts);
   vi.mocked(searchInThreads).mockResolvedValue({ ...found, isAtEnd: found.stopped === null });
-  const session = new Session(dieHard.instantiate({}), { placeOf: () => null, rewrite: (text) => text });
+  const session = new ExploreSession(dieHard.instantiate({}), {
+    placeOf: () => null,
+    rewrite: (text) => text,
+  });
   const background = backgroundSearch(session, { moduleUrl: "", parameters: {} }, DEFAULTS, run(info));
   background.start();
   await background.stop();

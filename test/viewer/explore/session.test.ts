@@ -3,27 +3,27 @@ import { defineSpec, integer, type Model } from "dscheck";
 import { describe, expect, test } from "vitest";
 import dieHard from "../../../specs/classic/die-hard.ts";
 import { membersOf } from "../../../src/spec/values/ids.ts";
-import type { Path } from "../../../src/viewer/explore/api.ts";
-import { Session } from "../../../src/viewer/explore/session.ts";
+import type { ChoiceSequence } from "../../../src/viewer/explore/api.ts";
+import { ExploreSession } from "../../../src/viewer/explore/session.ts";
 import ping from "../../fixtures/ping.ts";
 import seenSteps from "../../fixtures/seen-steps.ts";
 
 const OPTIONS = { placeOf: () => null, rewrite: (text: string) => text };
 
-const dieHardSession = (): Session => new Session(dieHard.instantiate({}), OPTIONS);
+const dieHardSession = (): ExploreSession => new ExploreSession(dieHard.instantiate({}), OPTIONS);
 
 /** A session of a model that is declared here. */
-function sessionOf(declare: (m: Model) => void): Session {
+function sessionOf(declare: (m: Model) => void): ExploreSession {
   const spec = defineSpec({ name: "small", parameters: {}, model: (m) => declare(m) });
-  return new Session(spec.instantiate({}), OPTIONS);
+  return new ExploreSession(spec.instantiate({}), OPTIONS);
 }
 
-const actionsOf = (session: Session, path: Path): string[] =>
+const actionsOf = (session: ExploreSession, path: ChoiceSequence): string[] =>
   session.describe(path).offers.map(({ action }) => action);
 
 /** The path that takes these actions; each must be possible once. */
-function pathBy(session: Session, actions: readonly string[]): Path {
-  let path: Path = [0];
+function pathBy(session: ExploreSession, actions: readonly string[]): ChoiceSequence {
+  let path: ChoiceSequence = [0];
   for (const action of actions) {
     const offers = actionsOf(session, path);
     expect(offers.filter((one) => one === action)).toHaveLength(1);
@@ -35,7 +35,7 @@ function pathBy(session: Session, actions: readonly string[]): Path {
 const SOLUTION = ["FillBig", "BigToSmall", "EmptySmall", "BigToSmall", "FillBig", "BigToSmall"];
 
 test("steps with the same successor are separate offers if a property sees their arguments", () => {
-  const session = new Session(seenSteps.instantiate(seenSteps.resolve({})), OPTIONS);
+  const session = new ExploreSession(seenSteps.instantiate(seenSteps.resolve({})), OPTIONS);
   const sent = pathBy(session, ["Send(n1)"]);
   const take = actionsOf(session, sent).indexOf("Take(n1)");
   const path = [...sent, take, take, take];
@@ -128,7 +128,7 @@ describe("an enabled step", () => {
   });
 
   test("reports a message by what is received and sent, not as a change of the network", () => {
-    const session = new Session(ping.instantiate({ nodes: 2, loss: 0 }), OPTIONS);
+    const session = new ExploreSession(ping.instantiate({ nodes: 2, loss: 0 }), OPTIONS);
     const [offer] = session.describe(pathBy(session, ["Ask(n1)"])).offers;
     expect(offer).toMatchObject({
       action: "Answer(n1->n2)",
@@ -220,7 +220,7 @@ describe("a query", () => {
         m.invariant("Named", () => nodes.some((i) => String(i) === "n1"));
       },
     }).instantiate({});
-    const session = new Session(model, OPTIONS);
+    const session = new ExploreSession(model, OPTIONS);
     const [id] = membersOf(model.idSets[0]!);
     expect(session.ask([0], () => String(id))).toBe("n1");
     expect(() => String(id)).toThrow("uses a model value of node as a string");
@@ -231,7 +231,7 @@ describe("a query", () => {
 
   test("leads to the nearest matching state, or visits all states", () => {
     const model = dieHard.instantiate({});
-    const session = new Session(model, OPTIONS);
+    const session = new ExploreSession(model, OPTIONS);
     const bigIsNot4 = model.properties.find(({ name }) => name === "BigIsNot4")!;
     const limits = [100, () => false] as const;
     const goal = session.find([], ({ isTrue }) => !isTrue(bigIsNot4), ...limits);
@@ -260,7 +260,7 @@ describe("a query", () => {
 describe("other traces and other specs", () => {
   test("a trace of a search becomes the path that repeats it", () => {
     const model = dieHard.instantiate({});
-    const session = new Session(model, OPTIONS);
+    const session = new ExploreSession(model, OPTIONS);
     const steps = session.describe(pathBy(session, SOLUTION)).steps;
     const again = dieHardSession();
     const path = again.pathOf(steps);
@@ -272,7 +272,7 @@ describe("other traces and other specs", () => {
     expect(() => again.pathOf(wrong)).toThrow("cannot replay step 3 (FillSmall)");
   });
 
-  const counter = (limit: number, by = 1): Session => {
+  const counter = (limit: number, by = 1): ExploreSession => {
     const spec = defineSpec({
       name: "counter",
       parameters: { limit: integer({ default: 9, min: 0, max: 9, meaning: "the largest value" }) },
@@ -282,7 +282,7 @@ describe("other traces and other specs", () => {
         m.action("Add", {}, (s) => (s.get(value) < p.limit ? s.set(value, s.get(value) + by) : undefined));
       },
     });
-    return new Session(spec.instantiate({ limit }), OPTIONS);
+    return new ExploreSession(spec.instantiate({ limit }), OPTIONS);
   };
 
   test("a path is carried over to a changed spec as far as its steps are still possible", () => {
@@ -299,7 +299,7 @@ describe("other traces and other specs", () => {
 });
 
 describe("several failures on one path", () => {
-  const counting = (): Session =>
+  const counting = (): ExploreSession =>
     sessionOf((m) => {
       const x = m.cell("x", 0);
       m.action("Add", (s) => s.set(x, s.get(x) + 1));

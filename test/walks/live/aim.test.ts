@@ -2,17 +2,17 @@
 import { expect, test } from "vitest";
 import { Aim } from "../../../src/walks/live/aim.ts";
 import { Random } from "../../../src/walks/random.ts";
-import type { Offer, Step, System } from "../../../src/walks/system.ts";
+import type { Choice, System, WalkStep } from "../../../src/walks/system.ts";
 
 const RESTARTS = [0, 1, 2].map(
-  (node): Offer => ({
+  (node): Choice => ({
     move: { ordinal: node, kind: 0, role: "fault", from: node, to: node, words: ["Restart"] },
     message: -1,
     content: 0,
   }),
 );
 
-function stepOf(offer: Offer, isFault: boolean): Step<number> {
+function stepOf(offer: Choice, isFault: boolean): WalkStep<number> {
   return { offer, outcome: 0, to: 0, node: offer.move.from, isFault, spendsBudget: false, threw: false };
 }
 

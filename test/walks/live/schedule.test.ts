@@ -4,14 +4,14 @@ import { progressText } from "../../../src/report/progress/progress.ts";
 import { crashName } from "../../../src/walks/failure-names.ts";
 import { drawOutage, OutageSchedule } from "../../../src/walks/live/outages.ts";
 import { Random } from "../../../src/walks/random.ts";
-import type { Move, Offer, Step, System } from "../../../src/walks/system.ts";
+import type { ActionInstance, Choice, System, WalkStep } from "../../../src/walks/system.ts";
 import { walk } from "../../../src/walks/walk.ts";
 
 const KIND = { ping: 0, rare: 1, request: 2, answer: 3 };
 const NODES = [0, 1, 2];
-type Messages = readonly Offer[];
+type Messages = readonly Choice[];
 
-function offerOf(kind: number, from: number, to: number, content = 0): Offer {
+function offerOf(kind: number, from: number, to: number, content = 0): Choice {
   const role = kind < KIND.request ? "local" : "delivery";
   return {
     move: { ordinal: 9 * kind + 3 * from + to, kind, role, from, to, words: [] },
@@ -21,13 +21,13 @@ function offerOf(kind: number, from: number, to: number, content = 0): Offer {
 }
 
 /** The content of a message is 100 times the number of the step that sent it. */
-function sentBy({ kind, from, to }: Move, step: number): Offer[] {
+function sentBy({ kind, from, to }: ActionInstance, step: number): Choice[] {
   if (kind === KIND.request) return [offerOf(KIND.answer, to, from, 100 * step)];
   const peers = kind === KIND.ping ? NODES.filter((peer) => peer !== from) : [];
   return peers.map((peer) => offerOf(KIND.request, from, peer, 100 * step));
 }
 
-function walked(number: number): { steps: readonly Step<Messages>[]; evaluations: number } {
+function walked(number: number): { steps: readonly WalkStep<Messages>[]; evaluations: number } {
   let evaluations = 0;
   const events = NODES.flatMap((node) => [offerOf(KIND.ping, node, node), offerOf(KIND.rare, node, node)]);
   const system: System<Messages> = {
@@ -63,7 +63,7 @@ test("a walk depends only on its seed, and takes every step that it evaluates", 
 });
 
 test("most walks deliver an answer long after it was sent", () => {
-  const isOld = ({ offer }: Step<Messages>, at: number) =>
+  const isOld = ({ offer }: WalkStep<Messages>, at: number) =>
     offer.move.kind === KIND.answer && at - offer.content / 100 > 30;
   expect(WALKS.filter(({ steps }) => steps.some(isOld)).length).toBeGreaterThan(50);
 });

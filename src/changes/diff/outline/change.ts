@@ -1,7 +1,7 @@
 /** The data of the report on a change: how the gate differs from that of the base revision. */
 import type { Place } from "../../../engine/step/trace.ts";
 
-export interface Change {
+export interface OutlineChange {
   /** For example "property", "action", "check", "bound", "fault" or "allowance". */
   readonly kind: string;
   readonly name: string;
@@ -35,7 +35,7 @@ export interface LostMistake {
 }
 
 /** A change without its surroundings. */
-export type Difference = Omit<Change, "within" | "location">;
+export type UnplacedChange = Omit<OutlineChange, "within" | "location">;
 
 /** A declaration of a spec, such as an action or a property. */
 export interface Declaration {
@@ -56,7 +56,7 @@ export interface Declaration {
   readonly location: Place | null;
 }
 
-export interface Setting {
+export interface GateSetting {
   readonly kind: "bound" | "fault" | "parameter" | "network";
   /** "any" is Infinity. */
   readonly value: number | boolean | string;
@@ -71,7 +71,7 @@ export interface Outline {
   readonly optionalActions: readonly string[];
   /** The names that must differ from each other: those of the state variables, the keys of each object, and the strings. */
   readonly nameGroups: readonly (readonly string[])[];
-  readonly parameters: ReadonlyMap<string, Setting>;
+  readonly parameters: ReadonlyMap<string, GateSetting>;
   /** The limits of bounds and budgets, the sizes of id sets, and the kinds of networks. They need no parameter. */
-  readonly limits: ReadonlyMap<string, Setting>;
+  readonly limits: ReadonlyMap<string, GateSetting>;
 }

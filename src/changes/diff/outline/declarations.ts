@@ -15,7 +15,7 @@ import { type DeclaredText, declaredTexts } from "../declared-texts.ts";
 import type { Declaration, Outline } from "./change.ts";
 import { codeBesideNames } from "./named-code.ts";
 import { nameGroupsIn } from "./renaming.ts";
-import { type Names, Shapes } from "./shape.ts";
+import { type ShapeNames, Shapes } from "./shape.ts";
 
 type Helpers = ReadonlyMap<string, readonly string[]>;
 
@@ -113,7 +113,10 @@ export function programOf(bundle: Bundle): string {
  * State variables and id sets are no helpers. Otherwise a new field of a record would change every property. A history is one,
  * because its function is part of the properties that read it.
  */
-function namesAmong(texts: readonly DeclaredText[], { variables, idSets }: Model): Omit<Names, "original"> {
+function namesAmong(
+  texts: readonly DeclaredText[],
+  { variables, idSets }: Model,
+): Omit<ShapeNames, "original"> {
   const data = variables.filter(({ role }) => role !== "history");
   const declared = new Set([...data, ...idSets].map(({ name }) => name));
   const helpers = new Map<string, string[]>();
@@ -161,12 +164,12 @@ function helpersOf(code: string, helpers: Helpers): Map<string, string> {
 const NUMBERED = /\b[A-Za-z_]\w*\d\b/g;
 
 /** esbuild numbers a variable that shadows another, so a new outer `s` would otherwise change all code with its own `s`. */
-function originalNamesIn({ inputs }: Bundle): Names["original"] {
+function originalNamesIn({ inputs }: Bundle): ShapeNames["original"] {
   const written = new Set(inputs.flatMap((file) => inputText(file).match(NUMBERED) ?? []));
   return (name) => (written.has(name) ? name : name.replace(/\d+$/, ""));
 }
 
-function normalizerFor(original: Names["original"]): (code: string) => string {
+function normalizerFor(original: ShapeNames["original"]): (code: string) => string {
   // A renamed variable also turns `{ s }` into `{ s: s2 }`.
   return (code) =>
     withoutLayout(code.replace(NUMBERED, original)).replace(/(?<=[{,])(\w+):\1(?=[,}])/g, "$1");

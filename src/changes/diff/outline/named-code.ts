@@ -1,12 +1,12 @@
 /** Finds the code of a declaration that gets its name and function from a table or a wrapper. Its own call has only variables. */
 
 import { addTo } from "../../../base/maps.ts";
-import { type Node, parseJavaScript, partsOf } from "../../../sanitizer/lint/syntax.ts";
+import { parseJavaScript, partsOf, type SyntaxNode } from "../../../sanitizer/lint/syntax.ts";
 
 /** Returns, for each name, the entries of tables and the calls that have this name beside other code. */
 export function codeBesideNames(text: string): Map<string, string[]> {
   const found = new Map<string, string[]>();
-  const visit = (node: Node): void => {
+  const visit = (node: SyntaxNode): void => {
     for (const name of namesIn(node)) addTo(found, name, text.slice(node.start, node.end));
     for (const part of partsOf(node)) visit(part);
   };
@@ -14,7 +14,7 @@ export function codeBesideNames(text: string): Map<string, string[]> {
   return found;
 }
 
-function namesIn(node: Node): string[] {
+function namesIn(node: SyntaxNode): string[] {
   switch (node.type) {
     case "Property":
       return node.key.type === "Identifier" ? [node.key.name] : stringsAmong([node.key, node.value]);
@@ -30,7 +30,7 @@ function namesIn(node: Node): string[] {
 }
 
 /** A plain list of names, as in `m.guarantees`, has no code. */
-function stringsAmong(parts: readonly (Node | null)[]): string[] {
+function stringsAmong(parts: readonly (SyntaxNode | null)[]): string[] {
   if (parts.every((part) => part?.type === "Literal")) return [];
   return parts.flatMap((part) =>
     part?.type === "Literal" && typeof part.value === "string" ? part.value : [],

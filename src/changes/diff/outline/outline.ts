@@ -8,7 +8,7 @@ import { SEED } from "../../../spec/model/front-end.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import type { ParameterValue } from "../../../spec/parameters.ts";
 import { type PropertySelection, selectedAmong } from "../../../spec/selection.ts";
-import type { Outline, Setting } from "./change.ts";
+import type { GateSetting, Outline } from "./change.ts";
 import { declarationsOf, nameGroupsOf } from "./declarations.ts";
 
 export function outlineOf(
@@ -28,7 +28,7 @@ export function outlineOf(
   };
 }
 
-function settingOf(spec: Spec, name: string, value: Setting["value"]): Setting {
+function settingOf(spec: Spec, name: string, value: GateSetting["value"]): GateSetting {
   const declared = spec.parameterNamed(name);
   if (declared?.type !== "integer") return { kind: "parameter", value };
   return {
@@ -37,20 +37,20 @@ function settingOf(spec: Spec, name: string, value: Setting["value"]): Setting {
   };
 }
 
-function limitSettings(model: Model): Map<string, Setting> {
+function limitSettings(model: Model): Map<string, GateSetting> {
   const faults = [...model.variables, ...model.unlimitedBudgets].filter(({ fault }) => fault);
   const limits = [
     ...limitsOf(model),
     ...model.unlimitedBudgets.map(({ name }) => [name, Number.POSITIVE_INFINITY] as const),
     ...model.idSets.map(({ name, size }) => [`number of ${name} ids`, size] as const),
   ];
-  const kindOf = (name: string): Setting["kind"] =>
+  const kindOf = (name: string): GateSetting["kind"] =>
     faults.some((one) => one.name === name) ? "fault" : "bound";
   return new Map(limits.map(([name, value]) => [name, { kind: kindOf(name), value }]));
 }
 
-function networkSettings({ variables }: Model): [string, Setting][] {
-  return variables.flatMap(({ name, network }): [string, Setting][] =>
+function networkSettings({ variables }: Model): [string, GateSetting][] {
+  return variables.flatMap(({ name, network }): [string, GateSetting][] =>
     network === null ? [] : [[name, { kind: "network", value: network }]],
   );
 }

@@ -7,9 +7,9 @@
  */
 
 import { addTo, firstByKey } from "../../../base/maps.ts";
-import { type Node, parseJavaScript, partsOf } from "../../../sanitizer/lint/syntax.ts";
+import { parseJavaScript, partsOf, type SyntaxNode } from "../../../sanitizer/lint/syntax.ts";
 import { type FormerNames, stateName } from "../../mutate/evidence/former-names.ts";
-import type { Declaration, Difference, Outline } from "./change.ts";
+import type { Declaration, Outline, UnplacedChange } from "./change.ts";
 
 type Group = readonly string[];
 
@@ -17,7 +17,7 @@ type Group = readonly string[];
 export function nameGroupsIn(program: string): Group[] {
   const objects: Group[] = [];
   const strings = new Set<string>();
-  const visit = (node: Node): void => {
+  const visit = (node: SyntaxNode): void => {
     if (node.type === "Literal" && typeof node.value === "string") strings.add(node.value);
     if (node.type === "ObjectExpression") objects.push(node.properties.flatMap(keyOf));
     for (const part of partsOf(node)) visit(part);
@@ -26,7 +26,7 @@ export function nameGroupsIn(program: string): Group[] {
   return [...objects, [...strings]];
 }
 
-function keyOf(property: Node): string[] {
+function keyOf(property: SyntaxNode): string[] {
   return property.type === "Property" && !property.computed && property.key.type === "Identifier"
     ? [property.key.name]
     : [];
@@ -77,7 +77,7 @@ function replacedNames(before: readonly Declaration[], after: readonly Declarati
  * Returns the properties that still use a name which the actions have given up for a new one. A comparison with such a string
  * is now always false, although the property is unedited.
  */
-export function halfRenamed(before: readonly Declaration[], after: readonly Declaration[]): Difference[] {
+export function halfRenamed(before: readonly Declaration[], after: readonly Declaration[]): UnplacedChange[] {
   const isAction = ({ kind }: Declaration): boolean => kind.endsWith("action");
   const known = new Set(before.flatMap(({ names }) => names));
   const kept = new Set(after.filter(isAction).flatMap(({ names }) => names));

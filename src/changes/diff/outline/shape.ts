@@ -8,10 +8,10 @@
 
 import { cached } from "../../../base/maps.ts";
 import { ParsedModule } from "../../../sanitizer/lint/parsed-module.ts";
-import { type Node, type NodeOf, tokensOf } from "../../../sanitizer/lint/syntax.ts";
+import { type NodeOf, type SyntaxNode, tokensOf } from "../../../sanitizer/lint/syntax.ts";
 import { stateName } from "../../mutate/evidence/former-names.ts";
 
-export interface Names {
+export interface ShapeNames {
   /** The code of the helpers, by their names. */
   readonly helpers: ReadonlyMap<string, readonly string[]>;
   /** By the name of a variable that holds a state variable or an id set: its name in the model. */
@@ -20,7 +20,7 @@ export interface Names {
   readonly original: (name: string) => string;
 }
 
-export interface Shape {
+export interface DeclarationShape {
   readonly shape: string;
   readonly operations: readonly string[];
   readonly names: readonly string[];
@@ -46,16 +46,16 @@ const OMITTED_FIELDS = new Set(["start", "end", "range", "raw", "shorthand"]);
 const WORDING_OPTIONS = new Set(["meaning", "explain"]);
 
 export class Shapes {
-  readonly #names: Names;
+  readonly #names: ShapeNames;
   /** A piece that is no JavaScript by itself, such as an entry of an object, has only its text. */
   readonly #parsed = new Map<string, ParsedModule | string>();
 
-  constructor(names: Names) {
+  constructor(names: ShapeNames) {
     this.#names = names;
   }
 
   /** `pieces` have the code of one declaration. Its own `name` is left out, if it is a literal of that code. */
-  of(pieces: readonly string[], name: string): Shape {
+  of(pieces: readonly string[], name: string): DeclarationShape {
     const literal = JSON.stringify(name);
     const computed = pieces.some((piece) => piece.includes(literal)) ? [] : [name];
     const withoutName = (piece: string, writer: ShapeWriter): string => {
@@ -83,7 +83,7 @@ export class Shapes {
     );
   }
 
-  #withHelpers(write: (writer: ShapeWriter) => string[]): Shape {
+  #withHelpers(write: (writer: ShapeWriter) => string[]): DeclarationShape {
     const { helpers, state, original } = this.#names;
     const used: string[] = [];
     const operations: string[] = [];
@@ -128,7 +128,11 @@ export class Shapes {
   }
 }
 
-function serialized(module: ParsedModule, root: Node, { nameText, operations, names }: ShapeWriter): string {
+function serialized(
+  module: ParsedModule,
+  root: SyntaxNode,
+  { nameText, operations, names }: ShapeWriter,
+): string {
   const locals: object[] = [];
   const textOf = (identifier: NodeOf<"Identifier">): string => {
     const variable = module.variableOf(identifier);
@@ -154,7 +158,7 @@ function serialized(module: ParsedModule, root: Node, { nameText, operations, na
   });
 }
 
-function operationOf(node: Node): string[] {
+function operationOf(node: SyntaxNode): string[] {
   // The piece of a helper that is a variable has the form of an assignment.
   if (SCAFFOLD.test(node.type) || (node.type === "AssignmentExpression" && node.start === 0)) return [];
   if (node.type === "Literal") return [`constant ${node.raw}`];
@@ -163,7 +167,7 @@ function operationOf(node: Node): string[] {
 }
 
 /** Removes the wording from the options of a declaration, which is a call at the top of its piece. */
-function withoutWording(module: ParsedModule, given: readonly Node[]): readonly Node[] {
+function withoutWording(module: ParsedModule, given: readonly SyntaxNode[]): readonly SyntaxNode[] {
   const options = given.at(-1);
   const [call, , program] = options === undefined ? [] : module.ancestorsOf(options);
   if (options?.type !== "ObjectExpression" || call === undefined || program !== module.program) return given;

@@ -4,10 +4,10 @@ import { groups } from "../../../base/maps.ts";
 import { listed } from "../../../base/text/layout.ts";
 import type { Place } from "../../../engine/step/trace.ts";
 import { assertionCount } from "../declared-texts.ts";
-import { changedPairs, changeOf, type Pair } from "../paired.ts";
-import type { Declaration, Difference, Outline, Setting } from "./change.ts";
+import { changedPairs, changeOf, type PairedItem } from "../paired.ts";
+import type { Declaration, GateSetting, Outline, UnplacedChange } from "./change.ts";
 
-export interface DeclarationChange extends Difference {
+export interface DeclarationChange extends UnplacedChange {
   readonly location: Place | null;
   /** Set for a property whose name alone has changed. */
   readonly formerName?: string;
@@ -57,22 +57,22 @@ export function declarationChanges(
 }
 
 /** Code is the same if its shape is, or if its text and its helpers are. */
-function isEdited({ old, new: now }: Pair<Code>): boolean {
+function isEdited({ old, new: now }: PairedItem<Code>): boolean {
   if (old === null || now === null) return true;
   return old.shape !== now.shape && !isDeepStrictEqual([old.text, old.helpers], [now.text, now.helpers]);
 }
 
-export function inWords({ change, kind, name, detail }: Difference): string {
+export function inWords({ change, kind, name, detail }: UnplacedChange): string {
   return `${change} ${kind} ${name}${detail === "" ? "" : ` (${detail})`}`;
 }
 
-export function isEditedProperty({ kind, change, isWeaker }: Difference): boolean {
+export function isEditedProperty({ kind, change, isWeaker }: UnplacedChange): boolean {
   return kind === "property" && change === "changed" && isWeaker;
 }
 
 /** Returns the edited properties if no action has changed. A further parameter could switch one off in another model. */
 export function rewordedProperties(
-  changes: readonly Difference[],
+  changes: readonly UnplacedChange[],
   before: readonly Outline[],
   after: readonly Outline[],
 ): string[] {
@@ -97,8 +97,8 @@ export function renamingIn(changes: readonly DeclarationChange[]): Map<string, s
 }
 
 /** Joins a removed property and an added one if they have the same shape, which no other one has. */
-function withRenamedProperties(pairs: readonly Pair<Code>[]): Pair<Code>[] {
-  const keyOf = (pair: Pair<Code>): unknown => {
+function withRenamedProperties(pairs: readonly PairedItem<Code>[]): PairedItem<Code>[] {
+  const keyOf = (pair: PairedItem<Code>): unknown => {
     const { kind, shape } = (pair.new ?? pair.old)!;
     return kind === "property" && changeOf(pair, null) !== null ? shape : pair;
   };
@@ -117,7 +117,7 @@ function assertionTotal(declarations: readonly Declaration[]): number {
 }
 
 /** Says how an action checks less or runs less often; null if its code shows neither. */
-function lossOfAction({ old, new: now }: Pair<Code>, hasFewerAssertions: boolean): string | null {
+function lossOfAction({ old, new: now }: PairedItem<Code>, hasFewerAssertions: boolean): string | null {
   // The assertions of a removed action are not lost if another action has got them, as after a renaming.
   if (old === null || (now === null && !hasFewerAssertions)) return null;
   const [before, after] = [old, now].map((code) =>
@@ -129,7 +129,7 @@ function lossOfAction({ old, new: now }: Pair<Code>, hasFewerAssertions: boolean
 }
 
 /** The text of an edited formula does not say whether it is stronger or weaker, so this assumes the worse. */
-const WEAKENING: Readonly<Record<string, readonly Difference["change"][]>> = {
+const WEAKENING: Readonly<Record<string, readonly UnplacedChange["change"][]>> = {
   property: ["removed", "changed"],
   action: [],
   "fault action": ["removed"],
@@ -156,7 +156,7 @@ function codeByName(declarations: readonly Declaration[]): [string, Code][] {
   });
 }
 
-function helpersText({ old, new: now }: Pair<Code>): string {
+function helpersText({ old, new: now }: PairedItem<Code>): string {
   if (old === null || now === null || old.text !== now.text) return "";
   const edited = changedPairs([old.helpers, now.helpers], Object.entries).filter(
     (pair) => changeOf(pair, "changed") === "changed",
@@ -169,7 +169,7 @@ export function selectionChanges(
   before: Outline,
   after: Outline,
   declared: readonly DeclarationChange[],
-): Difference[] {
+): UnplacedChange[] {
   const reported = declared.flatMap(({ kind, change, name }) =>
     kind === "property" && change !== "changed" ? name : [],
   );
@@ -187,7 +187,7 @@ export function selectionChanges(
 }
 
 /** Returns the actions that one check no longer expects to run. It would not notice if an edit disabled them. */
-export function expectationChanges(before: Outline, after: Outline): Difference[] {
+export function expectationChanges(before: Outline, after: Outline): UnplacedChange[] {
   const [olds, news] = [before, after].map(({ declarations }) =>
     declarations.flatMap(({ kind, name }) => (kind === "action" ? name : [])),
   );
@@ -200,22 +200,22 @@ export function expectationChanges(before: Outline, after: Outline): Difference[
 }
 
 /** Compares the parameters and limits of one check. A limit that has changed just like a parameter is not repeated. */
-export function settingChanges(before: Outline, after: Outline): Difference[] {
+export function settingChanges(before: Outline, after: Outline): UnplacedChange[] {
   const parameters = changedPairs([before, after], (one) => one.parameters).map(settingChange);
   const limits = changedPairs([before, after], (one) => one.limits).map(settingChange);
-  const isRepeated = ({ name, detail }: Difference): boolean =>
+  const isRepeated = ({ name, detail }: UnplacedChange): boolean =>
     parameters.some((one) => one.detail === detail || (one.name === name && one.kind === "fault"));
   return [...parameters, ...limits.filter((limit) => !isRepeated(limit))];
 }
 
-function settingChange(pair: Pair<Setting>): Difference {
+function settingChange(pair: PairedItem<GateSetting>): UnplacedChange {
   const { kind } = (pair.new ?? pair.old)!;
   const values = [pair.old, pair.new].flatMap((setting) => setting?.value ?? []);
   const detail = values.map((value) => (value === Number.POSITIVE_INFINITY ? "any" : value)).join(" -> ");
   return { kind, name: pair.name, change: changeOf(pair, "changed"), detail, isWeaker: isWeaker(pair) };
 }
 
-function isWeaker({ old, new: now }: Pair<Setting>): boolean {
+function isWeaker({ old, new: now }: PairedItem<GateSetting>): boolean {
   if (old === null) return false;
   if (now === null) return old.kind === "fault" && old.value !== 0;
   // With another flag or choice, the check no longer covers the old model.

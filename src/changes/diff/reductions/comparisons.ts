@@ -9,7 +9,7 @@ import type { Violation } from "../../../engine/step/trace.ts";
 import { STOP, stopTraits } from "../../../engine/stop.ts";
 import { planFor } from "../../../search/plan/plan.ts";
 import type { PropertyResult } from "../../../search/result.ts";
-import { type Searched, searchHere } from "../../../search/search-here.ts";
+import { type InThreadResult, searchHere } from "../../../search/search-here.ts";
 import { isTemporal } from "../../../spec/model/definitions.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import { invariantNameOf, PreservedValues } from "./preserved-values.ts";
@@ -106,7 +106,7 @@ export class ComparedSearches {
     return model;
   }
 
-  #compared(off: readonly string[], model: Model, searched: Searched): ComparedSearch {
+  #compared(off: readonly string[], model: Model, searched: InThreadResult): ComparedSearch {
     refuseErrors(model, searched);
     const losses = searched.violations
       .filter((violation) => !this.#settings.known.some((one) => isSame(one, violation)))
@@ -123,7 +123,7 @@ export class ComparedSearches {
     };
   }
 
-  #changedVerdicts({ properties }: Searched, isComplete: boolean): ChangedVerdict[] {
+  #changedVerdicts({ properties }: InThreadResult, isComplete: boolean): ChangedVerdict[] {
     return properties.flatMap(({ name, verdict }) => {
       const before = this.#settings.verdicts.find((one) => one.name === name)?.verdict;
       // A part of the states can reach a goal, but proves nothing else. A new violation is reported as a loss.
@@ -141,13 +141,13 @@ const isSame = (one: ComparisonSettings["known"][number], other: Violation): boo
 const preservedOf = ({ preserved }: Model, { property }: Violation): string | null =>
   preserved.find(({ name }) => invariantNameOf(name) === property)?.name ?? null;
 
-function refuseErrors(model: Model, { violations }: Searched): void {
+function refuseErrors(model: Model, { violations }: InThreadResult): void {
   const failed = violations.find((one) => one.kind !== "invariant" && preservedOf(model, one) !== null);
   if (failed !== undefined)
     throw new UserError(EXIT.spec, `${failed.property} threw an error: ${failed.message}`);
 }
 
-function lossOf(model: Model, violation: Violation, { isSampled }: Searched): Loss {
+function lossOf(model: Model, violation: Violation, { isSampled }: InThreadResult): Loss {
   // Omit the locations: they point into the bundle, not into a source file.
   const trace = violation.trace.map((step) => ({ ...step, location: null, relevant: false }));
   const { isCutShort, ...others } = violation;

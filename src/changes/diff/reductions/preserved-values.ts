@@ -5,7 +5,7 @@
  */
 import { productOf } from "../../../engine/evaluation/instances.ts";
 import { toItf } from "../../../engine/itf.ts";
-import { Codec, type Naming } from "../../../engine/parts/codec.ts";
+import { Codec, type IdNumbering } from "../../../engine/parts/codec.ts";
 import { format } from "../../../report/itf.ts";
 import { RuleError } from "../../../spec/errors.ts";
 import { PROPERTY_DEFAULTS } from "../../../spec/model/declare-properties.ts";
@@ -75,9 +75,9 @@ function valuesOf({ name, values }: PreservedDefinition, state: StateView, bound
 }
 
 /** Returns the swaps of neighbouring ids of each scalarset. They generate all renamings. */
-function swapsOf({ idSets }: Model): Naming[] {
+function swapsOf({ idSets }: Model): IdNumbering[] {
   const swap =
-    (ordinal: number, first: number): Naming =>
+    (ordinal: number, first: number): IdNumbering =>
     (set, index) => {
       if (set !== ordinal) return index;
       if (index === first) return first + 1;

@@ -8,13 +8,13 @@ import { comparisonSentences } from "../../../report/difference.ts";
 import { inNotation } from "../../../report/notation.ts";
 import { effectRows } from "../../../report/text/trace-text.ts";
 import type { RepairCause } from "./repair-report.ts";
-import type { Changes, CheckedSubject, Subject } from "./subject.ts";
+import type { CheckedSubject, ParameterOverrides, VersionUnderTest } from "./subject.ts";
 
 /** `changes` select the model of the bug's check. Returns null if no step differs, or if the versions cannot be compared. */
 export async function causeOf(
   { run, result, failure }: Pick<CheckedSubject, "run" | "result" | "failure">,
-  { thread, parameters }: Subject,
-  changes: Changes,
+  { thread, parameters }: VersionUnderTest,
+  changes: ParameterOverrides,
 ): Promise<RepairCause | null> {
   if (failure === null) return null;
   const { values } = await thread.call("declare", withValues(parameters, changes));

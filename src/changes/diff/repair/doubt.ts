@@ -11,7 +11,7 @@ import { withValues } from "../../../check/options/changes.ts";
 import { checkOptions, withSelection } from "../../../check/options/options.ts";
 import { isOfProperty } from "../../../engine/step/trace.ts";
 import { isTemporal } from "../../../report/lasso.ts";
-import type { Declaration, Difference, Outline } from "../outline/change.ts";
+import type { Declaration, Outline, UnplacedChange } from "../outline/change.ts";
 import { formerNames, halfRenamed, withFormerNames } from "../outline/renaming.ts";
 import {
   type DeclarationChange,
@@ -27,11 +27,11 @@ import { judgeByMutants } from "./mutants.ts";
 import { isOfSafety } from "./searches.ts";
 import {
   type BothChecked,
-  type Changes,
+  type BugAndRepair,
   type CheckedSubject,
-  type Pair,
-  type Subject,
+  type ParameterOverrides,
   searchSubject,
+  type VersionUnderTest,
   withoutReduce,
 } from "./subject.ts";
 
@@ -50,13 +50,17 @@ export interface Doubts {
 }
 
 export interface RowValues {
-  readonly changes: Changes;
+  readonly changes: ParameterOverrides;
   /** The same, with each budget and bound raised by one if the specs accept that. */
-  readonly higher: Changes;
+  readonly higher: ParameterOverrides;
 }
 
 /** The bug has failed in the row's model, and the repair has passed. */
-export async function doubtsAbout(pair: Pair, values: RowValues, checks: BothChecked): Promise<Doubts> {
+export async function doubtsAbout(
+  pair: BugAndRepair,
+  values: RowValues,
+  checks: BothChecked,
+): Promise<Doubts> {
   const { changes } = values;
   const { bug, repair } = checks;
   const [before, written] = [await outlineOf(pair.bug, changes), await outlineOf(pair.repair, changes)];
@@ -101,8 +105,8 @@ export async function doubtsAbout(pair: Pair, values: RowValues, checks: BothChe
 
 /** A stall may need steps beyond the bounds. The repair's pass then says nothing, because the bug passes too. */
 async function unseenStall(
-  subject: Subject,
-  changes: Changes,
+  subject: VersionUnderTest,
+  changes: ParameterOverrides,
   { failure }: CheckedSubject,
 ): Promise<string | null> {
   if (failure!.kind !== "no-progress") return null;
@@ -132,7 +136,10 @@ function hasEditedAssertion({ failure }: CheckedSubject, before: Outline, after:
   );
 }
 
-function outlineOf({ thread, parameters, options }: Subject, changes: Changes): Promise<Outline> {
+function outlineOf(
+  { thread, parameters, options }: VersionUnderTest,
+  changes: ParameterOverrides,
+): Promise<Outline> {
   const { properties } = checkOptions(options, "command").search;
   return thread.call("outline", withValues(parameters, changes), properties);
 }
@@ -150,7 +157,7 @@ function withEditedHelpers(outline: Outline, ownCode: string, otherCode: string)
 }
 
 async function differencesOf(
-  { bug, repair }: Pair,
+  { bug, repair }: BugAndRepair,
   before: Outline,
   after: Outline,
 ): Promise<DeclarationChange[]> {
@@ -171,8 +178,8 @@ async function differencesOf(
 
 /** The verdict names the assumptions, and the checks that the user has left out. So their edits need no doubt. */
 function isAsked(
-  { kind, name }: Difference,
-  { options }: Subject,
+  { kind, name }: UnplacedChange,
+  { options }: VersionUnderTest,
   { selected }: Outline,
   { bug }: BothChecked,
 ): boolean {
@@ -216,12 +223,12 @@ function otherModel({ bug, repair }: BothChecked, renamed: ReadonlyMap<string, s
  * too, for example if it keeps a term that the bug lowers. The trace is then harmless with higher limits.
  */
 export async function cutTrace(
-  { thread, parameters }: Subject,
+  { thread, parameters }: VersionUnderTest,
   { changes, higher }: RowValues,
   { run, failure }: CheckedSubject,
 ): Promise<string | null> {
   const actions = run.declared.actions.map(({ name }) => name);
-  const cutWith = (values: Changes) =>
+  const cutWith = (values: ParameterOverrides) =>
     thread.call("cutStep", withValues(parameters, values), failure!, actions);
   const cut = await cutWith(changes);
   if (cut === null) return null;

@@ -8,10 +8,10 @@ import { isOfProperty, type Violation } from "../../../engine/step/trace.ts";
 import type { Resizing } from "../../../search/bounds/resizing.ts";
 import { isSameFailure } from "./shared-failure.ts";
 import {
+  type BugAndRepair,
   bothAccept,
-  type Changes,
   type CheckedSubject,
-  type Pair,
+  type ParameterOverrides,
   scheduleSubject,
   withoutReduce,
 } from "./subject.ts";
@@ -21,13 +21,13 @@ const STATES_MAX = 2_000_000;
 
 export interface WithFewerIds {
   /** The values that differ from the given ones. */
-  readonly changes: Changes;
+  readonly changes: ParameterOverrides;
   readonly bug: CheckedSubject;
 }
 
 /** Gives each number of ids the lowest value with which the bug still fails. Returns null if none can fall. */
 export async function withFewerIds(
-  pair: Pair,
+  pair: BugAndRepair,
   ids: readonly Resizing[],
   start: WithFewerIds,
   mayRise: readonly string[],
@@ -44,8 +44,8 @@ export async function withFewerIds(
 }
 
 async function failingWith(
-  pair: Pair,
-  changes: Changes,
+  pair: BugAndRepair,
+  changes: ParameterOverrides,
   failure: Violation,
 ): Promise<WithFewerIds | "too large" | null> {
   if (!(await bothAccept(pair, changes))) return null;

@@ -6,7 +6,7 @@ import { ModelSpace } from "../../../search/bounds/space.ts";
 import type { Spec } from "../../../spec/define-spec.ts";
 
 /** A parameter of budgets or bounds. */
-export interface Budget {
+export interface BudgetParameter {
   readonly name: string;
   readonly value: number;
   /** The names of the limits that it sets. */
@@ -15,7 +15,7 @@ export interface Budget {
 }
 
 /** The parameter `nodes`, or else the first one that sets a number of ids. */
-export interface Size {
+export interface SizeParameter {
   readonly name: string;
   readonly value: number;
   /** Set if the spec has no such parameter. The value is then the size of its largest set of ids. */
@@ -25,11 +25,11 @@ export interface Size {
 }
 
 export interface Growable {
-  readonly size: Size;
+  readonly size: SizeParameter;
   /** The numbers of proposers, clients and other ids outside the cluster. One of them may be the size. */
   readonly ids: readonly Resizing[];
   /** Faults come first, because a larger cluster tolerates more of them. */
-  readonly budgets: readonly Budget[];
+  readonly budgets: readonly BudgetParameter[];
 }
 
 /** `asked` has the parameters that the user gave. The bug probably depends on them, so they precede others of their kind. */
@@ -57,7 +57,7 @@ export function growableOf(spec: Spec, given: SizedModel, asked: readonly string
   };
 }
 
-function fixedSize({ model: { idSets } }: SizedModel): Size {
+function fixedSize({ model: { idSets } }: SizedModel): SizeParameter {
   const value = Math.max(1, ...idSets.map(({ size }) => size));
   return { name: "nodes", value, isFixed: true };
 }

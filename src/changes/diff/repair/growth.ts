@@ -15,9 +15,9 @@ import type { SearchResult } from "../../../search/result.ts";
 import { causeOf } from "./cause.ts";
 import { cutTrace, doubtsAbout } from "./doubt.ts";
 import { withFewerIds } from "./fewer-ids.ts";
-import type { Budget, Growable, Size } from "./growable.ts";
-import { type FailingModel, type FailingModels, failingModels, type KnownTrace } from "./known-trace.ts";
-import { isLowered, type Lowering, whyIdle, whyOfLowering } from "./lowered-rows.ts";
+import type { BudgetParameter, Growable, SizeParameter } from "./growable.ts";
+import { type FailingModels, failingModels, type KnownTrace, type ModelWithBug } from "./known-trace.ts";
+import { isLowered, type LoweredModel, whyIdle, whyOfLowering } from "./lowered-rows.ts";
 import { isCounted, type RepairRow, type RepairTable, refutesRepair } from "./repair-report.ts";
 import { checkBug, checkRepair, hasStopped, isOfSafety, tryRepair } from "./searches.ts";
 import {
@@ -29,11 +29,11 @@ import {
 } from "./shared-failure.ts";
 import {
   type BothChecked,
+  type BugAndRepair,
   bothAccept,
-  type Changes,
   type CheckedSubject,
-  type Pair,
-  type Subject,
+  type ParameterOverrides,
+  type VersionUnderTest,
 } from "./subject.ts";
 
 /** At one size, a budget rises by at most this much. */
@@ -54,8 +54,8 @@ export interface RowListener {
 /** A model whose bug is checked. `budgets` has the values that differ from the given ones. */
 interface RowModel
   extends Pick<RepairRow, "size" | "isOptional">,
-    Partial<Pick<FailingModel, "switchedOff" | "isOfTrace">> {
-  readonly budgets: Changes;
+    Partial<Pick<ModelWithBug, "switchedOff" | "isOfTrace">> {
+  readonly budgets: ParameterOverrides;
   readonly bug: CheckedSubject;
 }
 
@@ -64,26 +64,26 @@ interface Attributed {
   readonly unrelated: string | null;
 }
 
-export class Growth {
+export class RepairGrowth {
   /** The notes of the repair's checks. */
   readonly notes: Note[] = [];
-  readonly #pair: Pair;
-  readonly #size: Size;
-  readonly #budgets: readonly Budget[];
+  readonly #pair: BugAndRepair;
+  readonly #size: SizeParameter;
+  readonly #budgets: readonly BudgetParameter[];
   readonly #ids: Growable["ids"];
   readonly #rows: RepairRow[] = [];
   readonly #refusedSizes: number[] = [];
   /** The size whose check has begun last. */
   #currentSize: number;
   /** The changed budgets of the last failure. */
-  #kept: Changes = {};
+  #kept: ParameterOverrides = {};
   /** The failing checks of the bug, without those whose row has an unrelated failure. */
   readonly #failedBugs: CheckedSubject[] = [];
   /** The last check of the repair in a model that is not lowered. */
   #inGiven: CheckedSubject | undefined;
   readonly #listener: RowListener;
 
-  constructor(pair: Pair, { size, budgets, ids }: Growable, listener: RowListener) {
+  constructor(pair: BugAndRepair, { size, budgets, ids }: Growable, listener: RowListener) {
     this.#listener = listener;
     this.#pair = pair;
     this.#size = size;
@@ -185,7 +185,7 @@ export class Growth {
   }
 
   #rowModelOf(
-    { lowered, switchedOff, isOfTrace = false, bug }: FailingModel,
+    { lowered, switchedOff, isOfTrace = false, bug }: ModelWithBug,
     sizeMax: number | null,
   ): RowModel {
     const { [this.#size.name]: size = this.#size.value, ...budgets } = lowered;
@@ -213,13 +213,13 @@ export class Growth {
     if (needsHigherBudgets(bug)) await this.#raiseUntilFailure(size, bug.result);
   }
 
-  #changes(size: number, budgets: Changes): Changes {
+  #changes(size: number, budgets: ParameterOverrides): ParameterOverrides {
     return this.#size.isFixed ? budgets : { [this.#size.name]: size, ...budgets };
   }
 
   /** Raises each reached budget alone, and then all budgets together: first by one, then by two, and so on. */
   async #raiseUntilFailure(size: number, pass: SearchResult): Promise<void> {
-    const groups = new Set<readonly Budget[]>(
+    const groups = new Set<readonly BudgetParameter[]>(
       this.#budgets.filter((one) => isReached(one, pass)).map((one) => [one]),
     );
     if (groups.size > 0 && this.#budgets.length > 1) groups.add(this.#budgets);
@@ -234,7 +234,11 @@ export class Growth {
   }
 
   /** Raises each budget of a group by `amount`, or as far as the specs accept. */
-  async #raisedBy(amount: number, group: readonly Budget[], size: number): Promise<Changes> {
+  async #raisedBy(
+    amount: number,
+    group: readonly BudgetParameter[],
+    size: number,
+  ): Promise<ParameterOverrides> {
     let raised = this.#kept;
     for (const { name, value } of group)
       for (let added = 1; added <= amount; added++) {
@@ -245,7 +249,7 @@ export class Growth {
   }
 
   /** Sorts the budgets of a model by their relation to the given ones. */
-  #comparedWithGiven(budgets: Changes): Pick<RepairRow, "raised" | "lowered"> {
+  #comparedWithGiven(budgets: ParameterOverrides): Pick<RepairRow, "raised" | "lowered"> {
     const withSign = (sign: number): [string, number][] =>
       Object.entries(budgets).filter(([name, value]) => Math.sign(value - this.#givenValueOf(name)) === sign);
     const lowered = withSign(-1);
@@ -255,7 +259,7 @@ export class Growth {
     };
   }
 
-  #hasRow(size: number, budgets: Changes): boolean {
+  #hasRow(size: number, budgets: ParameterOverrides): boolean {
     const { raised, lowered } = this.#comparedWithGiven(budgets);
     return this.#rows.some((row) =>
       isDeepStrictEqual([row.size, row.raised, row.lowered], [size, raised, lowered]),
@@ -263,7 +267,7 @@ export class Growth {
   }
 
   /** Checks the bug, and the repair if the bug fails. Returns the bug's check. */
-  async #checkModel(size: number, budgets: Changes): Promise<CheckedSubject> {
+  async #checkModel(size: number, budgets: ParameterOverrides): Promise<CheckedSubject> {
     const bug = await checkBug(this.#pair.bug, this.#changes(size, budgets), this.#failedBugs.at(-1));
     await this.#addRow({ size, budgets, bug }, checkRepair);
     return bug;
@@ -323,7 +327,7 @@ export class Growth {
     };
   }
 
-  #loweringOf({ size, budgets }: RowModel): Lowering {
+  #loweringOf({ size, budgets }: RowModel): LoweredModel {
     const { raised, lowered } = this.#comparedWithGiven(budgets);
     const faults = this.#budgets.filter(({ name, isFault }) => isFault && name in budgets);
     const ofFaults = Object.fromEntries(faults.map(({ name }) => [name, budgets[name]]));
@@ -332,7 +336,11 @@ export class Growth {
   }
 
   /** Returns the check that decides about the repair, and why its failure does not count, if it has one. */
-  async #attribute(pair: Pair, checks: BothChecked, budgets: Changes): Promise<Attributed> {
+  async #attribute(
+    pair: BugAndRepair,
+    checks: BothChecked,
+    budgets: ParameterOverrides,
+  ): Promise<Attributed> {
     const { bug, repair } = checks;
     const [failure] = repair.result.violations;
     if (failure === undefined) return { repair, unrelated: await whyGoalsUnrelated(pair, checks) };
@@ -344,7 +352,7 @@ export class Growth {
   }
 
   /** A failure that a smaller model has shown to be the bug counts. But further faults may stop any protocol's progress. */
-  #relationOf(failure: Violation, bug: CheckedSubject, budgets: Changes): Relation {
+  #relationOf(failure: Violation, bug: CheckedSubject, budgets: ParameterOverrides): Relation {
     const isKnown = this.#failedBugs.some((one) => isSameFailure(one.failure!, failure));
     if (Object.keys(this.#comparedWithGiven(budgets).raised).length === 0)
       return isKnown || isSameFailure(bug.failure!, failure) ? "the bug" : "another";
@@ -372,12 +380,12 @@ function needsHigherBudgets(bug: CheckedSubject): boolean {
   return bug.failure === null && !hasStopped(bug) && bug.summary.earlierSearch === undefined;
 }
 
-function isReached({ limits }: Budget, { bounds }: SearchResult): boolean {
+function isReached({ limits }: BudgetParameter, { bounds }: SearchResult): boolean {
   return bounds.some(({ name, hit }) => hit && limits.includes(name));
 }
 
 /** A shortcut that has hidden the bug must be off for the repair too. */
-async function withShortcutsOf({ run }: CheckedSubject, repair: Subject): Promise<Subject> {
+async function withShortcutsOf({ run }: CheckedSubject, repair: VersionUnderTest): Promise<VersionUnderTest> {
   const hiding = (run.shortcuts?.switchedOff ?? []).map(({ shortcut }) => shortcut);
   await repair.thread.call("declare", repair.parameters);
   const { on } = await repair.thread.call("reductions");

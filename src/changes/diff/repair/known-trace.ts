@@ -10,16 +10,16 @@ import { wrongOption } from "../../../base/errors.ts";
 import { withValues } from "../../../check/options/changes.ts";
 import { checkOptions, withSelection } from "../../../check/options/options.ts";
 import { isOfProperty, type Violation } from "../../../engine/step/trace.ts";
-import type { Budget, Size } from "./growable.ts";
+import type { BudgetParameter, SizeParameter } from "./growable.ts";
 import { repeatKey } from "./searches.ts";
 import { isSameFailure } from "./shared-failure.ts";
 import {
+  type BugAndRepair,
   bothAccept,
-  type Changes,
   type CheckedSubject,
   failureSummary,
-  type Pair,
-  type Subject,
+  type ParameterOverrides,
+  type VersionUnderTest,
 } from "./subject.ts";
 
 /** A key of `--repeat` with its seed, or the failure at the end of a scenario. */
@@ -28,9 +28,9 @@ export type KnownTrace =
   | { readonly scenario: string; readonly failure: Violation };
 
 /** A model in which the bug fails. */
-export interface FailingModel {
+export interface ModelWithBug {
   /** The parameters that are below the given ones. */
-  readonly lowered: Changes;
+  readonly lowered: ParameterOverrides;
   /** The budgets that the lowering has set to 0, without those of faults. */
   readonly switchedOff: readonly string[];
   /** Set for the lowest model that the trace itself allows. In a smaller one, the property may fail for another reason. */
@@ -39,16 +39,16 @@ export interface FailingModel {
 }
 
 export interface FailingModels {
-  readonly given: FailingModel;
+  readonly given: ModelWithBug;
   /** The smallest comes first. */
-  readonly smaller: readonly FailingModel[];
+  readonly smaller: readonly ModelWithBug[];
 }
 
 /** Throws a UserError if the trace does not fail in the given model of the old version. */
 export async function failingModels(
-  pair: Pair,
+  pair: BugAndRepair,
   trace: KnownTrace,
-  { size, budgets }: { readonly size: Size; readonly budgets: readonly Budget[] },
+  { size, budgets }: { readonly size: SizeParameter; readonly budgets: readonly BudgetParameter[] },
 ): Promise<FailingModels> {
   const bug = "key" in trace ? await ofKey(pair.bug, trace) : await ofScenario(pair.bug, trace);
   const given = { lowered: {}, switchedOff: [], bug };
@@ -63,8 +63,8 @@ export async function failingModels(
     budgets: budgets.map(({ name }) => name),
     options: checkOptions({ ...options, workers: 1 }, "command").search,
   });
-  const smaller: FailingModel[] = [];
-  const isNew = (lowered: Changes): boolean =>
+  const smaller: ModelWithBug[] = [];
+  const isNew = (lowered: ParameterOverrides): boolean =>
     !smaller.some((one) => isDeepStrictEqual(one.lowered, lowered));
   for (const { lowered, switchedOff, key } of proposed) {
     if (!isNew(lowered)) continue;
@@ -81,7 +81,7 @@ export async function failingModels(
   };
 }
 
-async function ofKey(bug: Subject, { key, seed }: Extract<KnownTrace, { key: string }>) {
+async function ofKey(bug: VersionUnderTest, { key, seed }: Extract<KnownTrace, { key: string }>) {
   const checked = await repeatKey(bug, {}, key, seed === undefined ? {} : { seed });
   if (checked !== null) return checked;
   throw wrongOption(
@@ -89,7 +89,10 @@ async function ofKey(bug: Subject, { key, seed }: Extract<KnownTrace, { key: str
   );
 }
 
-async function ofScenario(bug: Subject, { scenario, failure }: Extract<KnownTrace, { scenario: string }>) {
+async function ofScenario(
+  bug: VersionUnderTest,
+  { scenario, failure }: Extract<KnownTrace, { scenario: string }>,
+) {
   const checked = await follow(bug, {}, failure);
   // That search also shortens the trace, and may so arrive at another bug. The repair must face the scenario's own steps.
   if (checked !== null)
@@ -101,10 +104,10 @@ async function ofScenario(bug: Subject, { scenario, failure }: Extract<KnownTrac
 
 /** A repair often waits for something that the bug did not need, such as a request. So it may need these budgets at 1. */
 async function withBudgetsOn(
-  pair: Pair,
-  { lowered, switchedOff, bug }: FailingModel,
-  budgets: readonly Budget[],
-): Promise<FailingModel[]> {
+  pair: BugAndRepair,
+  { lowered, switchedOff, bug }: ModelWithBug,
+  budgets: readonly BudgetParameter[],
+): Promise<ModelWithBug[]> {
   if (switchedOff.length === 0) return [];
   const isGiven = ([name, value]: [string, number]): boolean =>
     budgets.some((one) => one.name === name && one.value === value);
@@ -116,7 +119,11 @@ async function withBudgetsOn(
 }
 
 /** Takes the steps of a failure, first without the messages that `m.ignore` drops. Returns null if they do not fail. */
-async function follow(bug: Subject, changes: Changes, failure: Violation): Promise<CheckedSubject | null> {
+async function follow(
+  bug: VersionUnderTest,
+  changes: ParameterOverrides,
+  failure: Violation,
+): Promise<CheckedSubject | null> {
   for (const keepsIgnored of [false, true]) {
     const key = await bug.thread.call(
       "repeatKey",
@@ -132,8 +139,8 @@ async function follow(bug: Subject, changes: Changes, failure: Violation): Promi
 
 /** Checks only the failure's own property, because another one may fail earlier on the same path. */
 async function confirm(
-  bug: Subject,
-  changes: Changes,
+  bug: VersionUnderTest,
+  changes: ParameterOverrides,
   key: string,
   failure: Violation,
 ): Promise<CheckedSubject | null> {

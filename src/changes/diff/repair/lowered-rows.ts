@@ -7,29 +7,29 @@
 
 import { listed } from "../../../base/text/layout.ts";
 import type { Parameter } from "../../../spec/parameters.ts";
-import type { Size } from "./growable.ts";
+import type { SizeParameter } from "./growable.ts";
 import { OF_LOWERING } from "./repair-report.ts";
 import { isOfLiveness, repeatTrace } from "./searches.ts";
 import { isSameFailure } from "./shared-failure.ts";
-import type { Changes, CheckedSubject, Subject } from "./subject.ts";
+import type { CheckedSubject, ParameterOverrides, VersionUnderTest } from "./subject.ts";
 
 /** How a row's model relates to the given one. */
-export interface Lowering {
-  readonly given: Size;
+export interface LoweredModel {
+  readonly given: SizeParameter;
   readonly size: number;
   readonly hasLowerBudgets: boolean;
   /** The row's model without the lowering of its budgets. Its faults stay, because no progress may depend on a fault. */
-  readonly withGivenBudgets: Changes;
+  readonly withGivenBudgets: ParameterOverrides;
 }
 
-export function isLowered({ given, size, hasLowerBudgets }: Lowering): boolean {
+export function isLowered({ given, size, hasLowerBudgets }: LoweredModel): boolean {
   return size < given.value || hasLowerBudgets;
 }
 
 /** Returns why the repair may fail only because dscheck has lowered the model, or null. */
 export async function whyOfLowering(
-  lowering: Lowering,
-  repair: Subject,
+  lowering: LoweredModel,
+  repair: VersionUnderTest,
   checked: CheckedSubject,
 ): Promise<string | null> {
   if (!isLowered(lowering)) return null;
@@ -42,7 +42,11 @@ export async function whyOfLowering(
 }
 
 /** A guard that reads `s.left` stops any protocol at the end of that budget. The same steps then continue with more of it. */
-async function lacksBudget(lowering: Lowering, repair: Subject, checked: CheckedSubject): Promise<boolean> {
+async function lacksBudget(
+  lowering: LoweredModel,
+  repair: VersionUnderTest,
+  checked: CheckedSubject,
+): Promise<boolean> {
   const { failure } = checked;
   if (
     !lowering.hasLowerBudgets ||
@@ -59,7 +63,7 @@ async function lacksBudget(lowering: Lowering, repair: Subject, checked: Checked
  * of four, may need all the given nodes. But a fault that is off by default may occur once.
  */
 function hasEnoughNodes(
-  { given, size }: Lowering,
+  { given, size }: LoweredModel,
   declared: Readonly<Record<string, Parameter>>,
   { run }: CheckedSubject,
 ): boolean {

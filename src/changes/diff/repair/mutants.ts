@@ -9,16 +9,16 @@ import { EXIT, UserError } from "../../../base/errors.ts";
 import { checkOptions } from "../../../check/options/options.ts";
 import type { Violation } from "../../../engine/step/trace.ts";
 import { catalogueOf } from "../../mutate/evidence/catalogue.ts";
-import { Comparison, type PairedMistake } from "../../mutate/evidence/comparison.ts";
+import { MutantComparison, type PairedMistake } from "../../mutate/evidence/comparison.ts";
 import { judgeProperties } from "../../mutate/evidence/edited-property.ts";
 import { stepsOfTrace } from "../../mutate/evidence/follow.ts";
 import type { FormerNames } from "../../mutate/evidence/former-names.ts";
 import { MutableSpec } from "../../mutate/evidence/mutable-spec.ts";
-import { type Failure, failureOfViolation } from "../../mutate/evidence/witness.ts";
-import type { Difference } from "../outline/change.ts";
+import { type FailureName, failureOfViolation } from "../../mutate/evidence/witness.ts";
+import type { UnplacedChange } from "../outline/change.ts";
 import { inWords } from "../outline/spec-changes.ts";
 import { isOfLiveness } from "./searches.ts";
-import type { BothChecked, CheckedSubject, Pair, Subject } from "./subject.ts";
+import type { BothChecked, BugAndRepair, CheckedSubject, VersionUnderTest } from "./subject.ts";
 
 /** At most this many mutants get a search that may not end. */
 const OPEN_SEARCHES_MAX = 60;
@@ -28,7 +28,7 @@ const MODEL = 0;
 
 export interface EditedChecks {
   /** The edited properties. All are only rearranged. */
-  readonly properties: readonly Difference[];
+  readonly properties: readonly UnplacedChange[];
   readonly renamed: ReadonlyMap<string, string>;
   readonly former: FormerNames;
   /** The checks that read a parameter in which the versions differ. The verdict only names them. */
@@ -45,7 +45,7 @@ export interface MutantsVerdict {
 }
 
 export async function judgeByMutants(
-  pair: Pair,
+  pair: BugAndRepair,
   { bug, repair }: BothChecked,
   edits: EditedChecks,
 ): Promise<MutantsVerdict> {
@@ -54,7 +54,7 @@ export async function judgeByMutants(
     opened.push(await open(pair.bug, bug));
     opened.push(await open(pair.repair, repair));
     const [old, now] = opened;
-    const comparison = new Comparison({
+    const comparison = new MutantComparison({
       old,
       now,
       checks: new Map(),
@@ -71,7 +71,7 @@ export async function judgeByMutants(
   return { weakenings: edits.properties.map(inWords), isUnshown: true };
 }
 
-function open({ thread, options }: Subject, { parameters }: CheckedSubject): Promise<MutableSpec> {
+function open({ thread, options }: VersionUnderTest, { parameters }: CheckedSubject): Promise<MutableSpec> {
   return MutableSpec.open({
     path: thread.source.path,
     checks: [{ ...checkOptions(options, "command"), parameters }],
@@ -79,12 +79,12 @@ function open({ thread, options }: Subject, { parameters }: CheckedSubject): Pro
 }
 
 async function judge(
-  comparison: Comparison,
+  comparison: MutantComparison,
   violation: Violation,
   edits: EditedChecks,
 ): Promise<MutantsVerdict> {
   const failure = failureOfViolation(violation);
-  const isOwn = ({ name }: Difference): boolean => failure?.kind === "property" && failure.name === name;
+  const isOwn = ({ name }: UnplacedChange): boolean => failure?.kind === "property" && failure.name === name;
   const others = edits.properties.filter((one) => !isOwn(one));
   const weakerOthers = await weakerAmong(comparison, others);
   const ownEdits = { ...edits, properties: edits.properties.filter(isOwn) };
@@ -96,7 +96,10 @@ async function judge(
 }
 
 /** The old version has the bug, so each catalogue looks for only one property. */
-async function weakerAmong(comparison: Comparison, properties: readonly Difference[]): Promise<Difference[]> {
+async function weakerAmong(
+  comparison: MutantComparison,
+  properties: readonly UnplacedChange[],
+): Promise<UnplacedChange[]> {
   const names = properties.map(({ name }) => name);
   const mistakes: PairedMistake[] = [];
   for (const name of names)
@@ -107,9 +110,9 @@ async function weakerAmong(comparison: Comparison, properties: readonly Differen
 
 /** `properties` has the bug's property, if it is edited. */
 async function judgeOwnFailure(
-  { now, partners }: Comparison,
+  { now, partners }: MutantComparison,
   violation: Violation,
-  failure: Failure,
+  failure: FailureName,
   { properties, switched, readsHistory }: EditedChecks,
 ): Promise<MutantsVerdict> {
   const weaker = (...weakenings: string[]): MutantsVerdict => ({ weakenings, isUnshown: false });
@@ -138,7 +141,7 @@ async function failsAgain(
   spec: MutableSpec,
   mutants: readonly number[],
   violation: Violation,
-  failure: Failure,
+  failure: FailureName,
 ): Promise<boolean> {
   const steps = stepsOfTrace(violation);
   for (const inRules of isOfLiveness(violation) ? [] : mutants) {
@@ -152,7 +155,7 @@ async function failsAgain(
 async function searchMutants(
   spec: MutableSpec,
   mutants: readonly number[],
-  failure: Failure,
+  failure: FailureName,
   needsAllStates: boolean,
 ): Promise<"found" | "none" | "unknown"> {
   const isSmall = (await spec.sizeOf(MODEL)) !== null;

@@ -16,12 +16,12 @@ import { ANY } from "../../../spec/faults/amounts.ts";
 import { MODEL_OF } from "../../../spec/variants/former-models.ts";
 import type { RepairSearch } from "./repair-report.ts";
 import {
-  type Changes,
   type CheckedSubject,
   fitOf,
-  type Subject,
+  type ParameterOverrides,
   scheduleSubject,
   searchSubject,
+  type VersionUnderTest,
   walkSubject,
   withoutReduce,
 } from "./subject.ts";
@@ -54,8 +54,8 @@ export function hasStopped({ failure, result: { stopped, simulation } }: Checked
 
 /** `earlier` is the check of a smaller model in which the bug has failed. */
 export async function checkBug(
-  bug: Subject,
-  changes: Changes,
+  bug: VersionUnderTest,
+  changes: ParameterOverrides,
   earlier: CheckedSubject | undefined,
 ): Promise<CheckedSubject> {
   const repeated = earlier && (await repeatTrace(bug, changes, earlier));
@@ -82,8 +82,8 @@ export async function checkBug(
 
 /** `bug` has failed in the same model. */
 export async function checkRepair(
-  repair: Subject,
-  changes: Changes,
+  repair: VersionUnderTest,
+  changes: ParameterOverrides,
   bug: CheckedSubject,
 ): Promise<CheckedSubject> {
   const searched = await searchRepair(repair, changes, bug);
@@ -97,8 +97,8 @@ export async function checkRepair(
  * and the user's `--max-states` says what is small.
  */
 export async function tryRepair(
-  repair: Subject,
-  changes: Changes,
+  repair: VersionUnderTest,
+  changes: ParameterOverrides,
   bug: CheckedSubject,
 ): Promise<CheckedSubject> {
   const repeated = await repeatTrace(repair, changes, bug);
@@ -116,7 +116,7 @@ export async function tryRepair(
 }
 
 /** Runs the ordinary search of a model that is probably too large for it. */
-async function searchBriefly(plain: Subject, changes: Changes): Promise<CheckedSubject> {
+async function searchBriefly(plain: VersionUnderTest, changes: ParameterOverrides): Promise<CheckedSubject> {
   const allowed = Number(plain.options.maxStates ?? Number.POSITIVE_INFINITY);
   const upTo = (states: number): Promise<CheckedSubject> =>
     searchSubject(
@@ -130,7 +130,11 @@ async function searchBriefly(plain: Subject, changes: Changes): Promise<CheckedS
   return mayEnd && allowed > ORDINARY_STATES ? upTo(NEAR_END.states) : first;
 }
 
-async function searchRepair(repair: Subject, changes: Changes, bug: CheckedSubject): Promise<CheckedSubject> {
+async function searchRepair(
+  repair: VersionUnderTest,
+  changes: ParameterOverrides,
+  bug: CheckedSubject,
+): Promise<CheckedSubject> {
   // A plain check would find more than the user's `--reduce`.
   const plain = repair.options.reduce ? await tryRepair(repair, changes, bug) : null;
   if (plain !== null && !hasStopped(plain)) return plain;
@@ -144,7 +148,10 @@ async function searchRepair(repair: Subject, changes: Changes, bug: CheckedSubje
   return walked.failure === null ? searched : after("ordinary", walked);
 }
 
-async function searchByAnyMethod(repair: Subject, changes: Changes): Promise<CheckedSubject> {
+async function searchByAnyMethod(
+  repair: VersionUnderTest,
+  changes: ParameterOverrides,
+): Promise<CheckedSubject> {
   const searched = await scheduleSubject(repair, changes, "main");
   const mayLift =
     hasStopped(searched) && reachesAllGoals(searched) && (await fitOf(repair, changes)) !== "unlimited";
@@ -160,7 +167,10 @@ function reachesAllGoals({ result }: CheckedSubject): boolean {
 }
 
 /** Some specs, such as the paper's Raft, end only without their bound. A pass covers the bound, but a failure may lie beyond it. */
-async function passForAnyRounds(repair: Subject, changes: Changes): Promise<CheckedSubject | null> {
+async function passForAnyRounds(
+  repair: VersionUnderTest,
+  changes: ParameterOverrides,
+): Promise<CheckedSubject | null> {
   const given = withValues(repair.parameters, changes);
   const { properties } = checkOptions(repair.options, "command").search;
   const name = await repair.thread.call("parameterOfRounds", given, properties);
@@ -192,8 +202,8 @@ function after(earlierSearch: RepairSearch, checked: CheckedSubject): CheckedSub
 
 /** Returns null unless the steps of the earlier trace lead to a failure in this model too. */
 export async function repeatTrace(
-  subject: Subject,
-  changes: Changes,
+  subject: VersionUnderTest,
+  changes: ParameterOverrides,
   earlier: CheckedSubject,
 ): Promise<CheckedSubject | null> {
   const { simulation, isAllToAll } = earlier.result;
@@ -211,8 +221,8 @@ export async function repeatTrace(
 
 /** Runs the search that a key of `--repeat` names. Returns null unless that search fails, in exactly this model. */
 export async function repeatKey(
-  subject: Subject,
-  changes: Changes,
+  subject: VersionUnderTest,
+  changes: ParameterOverrides,
   repeat: string,
   added: RawOptions = {},
 ): Promise<CheckedSubject | null> {

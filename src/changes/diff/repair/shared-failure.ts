@@ -7,20 +7,21 @@
  */
 
 import { isPackaged } from "../../../base/os/packaged.ts";
-import { type Values, versionName } from "../../../check/compare/repair.ts";
+import { versionName } from "../../../check/compare/repair.ts";
 import { withValues } from "../../../check/options/changes.ts";
 import { withSelection } from "../../../check/options/options.ts";
 import { isOfAction, isOfProperty, type Violation } from "../../../engine/step/trace.ts";
+import type { ParameterAssignment } from "../../../search/bounds/declare.ts";
 import { GOAL_UNKNOWN } from "./repair-report.ts";
 import { hasStopped, isOfLiveness, isOfSafety, WALK_STATES } from "./searches.ts";
 import {
   type BothChecked,
+  type BugAndRepair,
   type CheckedSubject,
   HOOKS,
-  type Pair,
-  type Subject,
   summarized,
   unreachedIn,
+  type VersionUnderTest,
   walkSubject,
   withoutReduce,
 } from "./subject.ts";
@@ -38,7 +39,7 @@ export function isSameFailure(one: Violation, other: Violation): boolean {
 
 /** Returns why the repair's violation does not count, or null. */
 export async function whyUnrelated(
-  pair: Pair,
+  pair: BugAndRepair,
   checks: BothChecked,
   relation: Relation,
 ): Promise<string | null> {
@@ -57,7 +58,7 @@ export async function whyUnrelated(
 
 /** Like `whyUnrelated`, for a repair that misses goals. The bug's violation has ended its own search too soon. */
 export async function whyGoalsUnrelated(
-  { bug: { thread, options } }: Pair,
+  { bug: { thread, options } }: BugAndRepair,
   { bug, repair }: BothChecked,
 ): Promise<string | null> {
   const goals = unreachedIn(repair.result);
@@ -74,7 +75,10 @@ export async function whyGoalsUnrelated(
 }
 
 /** Returns the parameters that select the packaged spec, if that spec has the repair's failure; else null. */
-async function packagedWithFailure(pair: Pair, { bug, repair }: BothChecked): Promise<Values | null> {
+async function packagedWithFailure(
+  pair: BugAndRepair,
+  { bug, repair }: BothChecked,
+): Promise<ParameterAssignment | null> {
   const { thread } = pair.bug;
   const { changed, bug: seeded = "none" } = bug.run.parameters;
   const isSeeded = typeof seeded === "string" && seeded !== "none";
@@ -88,9 +92,9 @@ async function packagedWithFailure(pair: Pair, { bug, repair }: BothChecked): Pr
 /** Searches the model of an earlier check for one failure, which another may have hidden. Returns null if it finds none. */
 export async function searchFor(
   failure: Violation,
-  subject: Subject,
+  subject: VersionUnderTest,
   { parameters, result }: CheckedSubject,
-  switches: Values = {},
+  switches: ParameterAssignment = {},
 ): Promise<CheckedSubject | null> {
   const { thread, options } = isOfSafety(failure) ? subject : withoutReduce(subject);
   const given = withValues(parameters, switches);

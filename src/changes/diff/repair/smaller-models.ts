@@ -8,7 +8,7 @@ import { type GuideKey, keysText } from "../../../check/options/repeat-keys.ts";
 import { lowestForViolation } from "../../../check/simulate/spent/lowest-for-violation.ts";
 import { guideAlong } from "../../../check/simulate/trace-guide.ts";
 import type { Violation } from "../../../engine/step/trace.ts";
-import type { ParameterValues, SizedModel } from "../../../search/bounds/declare.ts";
+import type { ParameterAssignment, SizedModel } from "../../../search/bounds/declare.ts";
 import { type Dimension, dimensionsOf } from "../../../search/bounds/dimensions.ts";
 import type { SearchOptions } from "../../../search/options.ts";
 import type { Spec } from "../../../spec/define-spec.ts";
@@ -112,7 +112,7 @@ function withFewestNodes(
   return null;
 }
 
-function loweredIn(values: ParameterValues, given: ParameterValues): SmallerModel["lowered"] {
+function loweredIn(values: ParameterAssignment, given: ParameterAssignment): SmallerModel["lowered"] {
   const names = Object.keys(values).filter((name) => values[name] !== given[name]);
   return Object.fromEntries(names.map((name) => [name, Number(values[name])]));
 }

@@ -11,13 +11,13 @@ import { assumptionsOf } from "../../../report/assumptions.ts";
 import { judgementOf } from "../../../report/conclusion.ts";
 import { progressLine } from "../../../report/progress/progress.ts";
 import type { SizeRow } from "../../../report/sizes.ts";
-import type { ParameterValues } from "../../../search/bounds/declare.ts";
+import type { ParameterAssignment } from "../../../search/bounds/declare.ts";
 import type { SearchResult } from "../../../search/result.ts";
 import type { CheckedVersion, VersionThread } from "../diff-version.ts";
 import type { GivenParameters } from "../diff-worker.ts";
 import type { RepairCheck, RepairSearch } from "./repair-report.ts";
 
-export interface Subject {
+export interface VersionUnderTest {
   /** The spec is already loaded. */
   readonly thread: VersionThread;
   readonly parameters: GivenParameters;
@@ -29,20 +29,20 @@ export interface Subject {
   readonly isBug?: true;
 }
 
-export interface Pair {
-  readonly bug: Subject;
-  readonly repair: Subject;
+export interface BugAndRepair {
+  readonly bug: VersionUnderTest;
+  readonly repair: VersionUnderTest;
 }
 
 /** Values that replace the given parameters in both versions. */
-export type Changes = Readonly<Record<string, number>>;
+export type ParameterOverrides = Readonly<Record<string, number>>;
 
 export interface CheckedSubject extends CheckedVersion {
   readonly parameters: GivenParameters;
   /** The first violation. A stall is no proof, so the repair has that failure only if its ordinary search is undecided. */
   readonly failure: Violation | null;
   /** The values of the size that has failed, if the scheduler has chosen another one. `parameters` include them. */
-  readonly resized: Changes;
+  readonly resized: ParameterOverrides;
   readonly summary: RepairCheck & { readonly search: RepairSearch };
 }
 
@@ -57,7 +57,7 @@ export const HOOKS: CommandHooks = {
   adjust: (all) => allowingReduce({ ...all, holding: null, skipsLowering: true }),
 };
 
-export function fitOf({ thread, parameters, options }: Subject, changes: Changes) {
+export function fitOf({ thread, parameters, options }: VersionUnderTest, changes: ParameterOverrides) {
   return thread.call(
     "fit",
     withValues(parameters, changes),
@@ -65,18 +65,25 @@ export function fitOf({ thread, parameters, options }: Subject, changes: Changes
   );
 }
 
-export async function bothAccept({ bug, repair }: Pair, changes: Changes): Promise<boolean> {
+export async function bothAccept(
+  { bug, repair }: BugAndRepair,
+  changes: ParameterOverrides,
+): Promise<boolean> {
   return (await fitOf(bug, changes)) !== "refused" && (await fitOf(repair, changes)) !== "refused";
 }
 
 /** Returns the subject with the options of a plain check, which also covers deadlocks and temporal properties. */
-export function withoutReduce(subject: Subject): Subject {
+export function withoutReduce(subject: VersionUnderTest): VersionUnderTest {
   const { reduce, ...options } = subject.options;
   return { ...subject, options };
 }
 
 /** Runs an exhaustive search. `reduces` adds `--reduce` to the options. */
-export function searchSubject(subject: Subject, changes: Changes, reduces: boolean): Promise<CheckedSubject> {
+export function searchSubject(
+  subject: VersionUnderTest,
+  changes: ParameterOverrides,
+  reduces: boolean,
+): Promise<CheckedSubject> {
   // The reduced search checks no deadlock, and replaces --skip-idle.
   const { deadlock, skipIdle, ...common } = subject.options;
   const options = reduces ? { ...common, reduce: true } : subject.options;
@@ -85,8 +92,8 @@ export function searchSubject(subject: Subject, changes: Changes, reduces: boole
 
 /** Searches with the scheduler of the plain command. */
 export function scheduleSubject(
-  subject: Subject,
-  changes: Changes,
+  subject: VersionUnderTest,
+  changes: ParameterOverrides,
   sizes: NonNullable<CheckedOptions["sizes"]>,
 ): Promise<CheckedSubject> {
   const adjust: CommandHooks["adjust"] = (all) => ({ ...HOOKS.adjust!(all), sizes });
@@ -95,8 +102,8 @@ export function scheduleSubject(
 
 /** Simulates the same model. `added` has further options of the simulation. */
 export async function walkSubject(
-  subject: Subject,
-  changes: Changes,
+  subject: VersionUnderTest,
+  changes: ParameterOverrides,
   added: RawOptions = {},
 ): Promise<CheckedSubject> {
   const { thread } = subject;
@@ -110,14 +117,14 @@ export async function walkSubject(
   });
 }
 
-async function check(subject: Subject, hooks = HOOKS): Promise<CheckedSubject> {
+async function check(subject: VersionUnderTest, hooks = HOOKS): Promise<CheckedSubject> {
   const { thread, parameters, options } = subject;
   const progress = progressLine(process.stderr, { name: commandOf(subject) });
   const all = { ...options, continue: false, onProgress: progress.show };
   return summarized(subject, await thread.check(parameters, all, hooks).finally(progress.clear));
 }
 
-export function summarized(asked: Subject, checked: CheckedVersion): CheckedSubject {
+export function summarized(asked: VersionUnderTest, checked: CheckedVersion): CheckedSubject {
   const { run, result } = checked;
   const rows = run.sizes?.rows ?? [];
   const role = rows.find(({ isReported }) => isReported)?.role ?? "main";
@@ -148,7 +155,7 @@ export function summarized(asked: Subject, checked: CheckedVersion): CheckedSubj
   return { ...checked, parameters: subject.parameters, resized, failure, summary };
 }
 
-function changedValues(asked: ParameterValues, searched: ParameterValues): Changes {
+function changedValues(asked: ParameterAssignment, searched: ParameterAssignment): ParameterOverrides {
   return Object.fromEntries(
     Object.entries(searched).flatMap(([name, value]) =>
       typeof value === "number" && value !== (asked[name] ?? 0) ? [[name, value]] : [],
@@ -157,7 +164,7 @@ function changedValues(asked: ParameterValues, searched: ParameterValues): Chang
 }
 
 /** Returns the options that repeat the deciding row of a check. */
-function optionsOfRow(role: SizeRow["role"], subject: Subject): RawOptions {
+function optionsOfRow(role: SizeRow["role"], subject: VersionUnderTest): RawOptions {
   const { reduce, skipIdle, ...ordinary } = subject.options;
   if (role === "main") return subject.options;
   if (role === "reduced") return { ...ordinary, deadlock: undefined, reduce: true };
@@ -176,7 +183,7 @@ export function unreachedIn({ verdict, properties }: SearchResult): string[] {
     : [];
 }
 
-function commandOf({ thread, parameters, options }: Subject): string {
+function commandOf({ thread, parameters, options }: VersionUnderTest): string {
   const words = optionWords(options, ({ decides }) => decides === "search");
   return shellCommand([thread.source.name, ...parameterWords(parameters), ...words]);
 }

@@ -8,13 +8,13 @@ import { escaped } from "../../../report/formats/markdown.ts";
 import { rowsWithin, WHY_LEFT_OUT } from "../../../report/formats/page-size.ts";
 import type { SourceRoot } from "../../../report/source-root.ts";
 import type { Paint } from "../../../report/text/style.ts";
-import { type Change, MISTAKE } from "../../diff/outline/change.ts";
+import { MISTAKE, type OutlineChange } from "../../diff/outline/change.ts";
 import { countsInWords, type MutantCounts } from "../mistakes/counts.ts";
 import type { BranchCoverage } from "./branches.ts";
 
 export interface GateChange {
   readonly revision: string;
-  readonly changes: readonly Change[];
+  readonly changes: readonly OutlineChange[];
   /** Whether a weaker gate fails the run. */
   readonly fails: boolean;
   /** The label with which this pull request may weaken the gate; null if no label decides. */
@@ -33,7 +33,7 @@ export interface ChangeReport extends GateChange {
 }
 
 /** Returns a text such as `changed bound requests in restart: 2 -> 1`. */
-function changeText({ change, kind, name, within, detail, evidence }: Change): string {
+function changeText({ change, kind, name, within, detail, evidence }: OutlineChange): string {
   if (kind === MISTAKE) return evidence!;
   const where = within.length === 0 ? "" : ` in ${listed(within)}`;
   const text = `${change} ${kind} ${name}${where}${detail === "" ? "" : `: ${detail}`}`;
@@ -41,7 +41,7 @@ function changeText({ change, kind, name, within, detail, evidence }: Change): s
 }
 
 /** Returns the edit of a lost mistake and its commands. These lines must not be wrapped. */
-function mistakeLines({ mistake }: Change): string[] {
+function mistakeLines({ mistake }: OutlineChange): string[] {
   if (mistake === undefined) return [];
   const { file, line, before, after, commands, baseCommands } = mistake;
   const edit = [...before.map((text) => `- ${text}`), ...after.map((text) => `+ ${text}`)];
@@ -57,7 +57,7 @@ function mistakeLines({ mistake }: Change): string[] {
 }
 
 /** Joins the changes that differ only in their names. */
-function joined(changes: readonly Change[]): Change[] {
+function joined(changes: readonly OutlineChange[]): OutlineChange[] {
   return groups(changes, ({ name: _name, location: _location, ...same }) => JSON.stringify(same)).map(
     (same) => ({ ...same[0], name: same.map(({ name }) => name).join(", ") }),
   );
@@ -76,7 +76,7 @@ export function changeLines(gate: GateChange, paint: Paint, width: number): stri
 /** Returns the lines that follow the checks: how many mistakes they still catch, and the changes that needed a search. */
 export function judgedLines(
   { revision, mutants }: ChangeReport,
-  judged: readonly Change[],
+  judged: readonly OutlineChange[],
   paint: Paint,
   width: number,
 ): string[] {
@@ -87,7 +87,7 @@ export function judgedLines(
 
 const INDENT = "        ";
 
-function listOf(changes: readonly Change[], paint: Paint, width: number): string[] {
+function listOf(changes: readonly OutlineChange[], paint: Paint, width: number): string[] {
   return joined(changes).flatMap((change) => {
     const text = hang(change.isWeaker ? "WEAKER  " : INDENT, changeText(change), width);
     const details = mistakeLines(change).map((line) => INDENT + logLine(line));

@@ -12,7 +12,7 @@ import { dirname, join } from "node:path";
 import { orElse } from "../../../base/errors.ts";
 import { displayPath } from "../../../base/os/paths.ts";
 import { decoded } from "../../../base/text/decoded.ts";
-import type { Difference } from "../../diff/outline/change.ts";
+import type { UnplacedChange } from "../../diff/outline/change.ts";
 import { isFile } from "../../revisions/mirror.ts";
 import type { CiCheck } from "../recorded-check.ts";
 import type { BaseConfig } from "./moves.ts";
@@ -22,7 +22,7 @@ import { placedModules, possiblePaths } from "./possible-paths.ts";
 type Pair = readonly string[];
 
 /** `old` and `now` check the same spec. */
-export async function dataChanges(old: CiCheck, now: CiCheck, base: BaseConfig): Promise<Difference[]> {
+export async function dataChanges(old: CiCheck, now: CiCheck, base: BaseConfig): Promise<UnplacedChange[]> {
   const names = await possiblePaths(old);
   if (names.length === 0) return [];
   const folders: Pair[] = [

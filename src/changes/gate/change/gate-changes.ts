@@ -9,7 +9,7 @@ import { errorData } from "../../../check/errors/error-data.ts";
 import { SpecThread } from "../../../check/load/spec-thread.ts";
 import { isTla } from "../../../check/options/tla-files.ts";
 import type { Place } from "../../../engine/step/trace.ts";
-import type { Change, Difference } from "../../diff/outline/change.ts";
+import type { OutlineChange, UnplacedChange } from "../../diff/outline/change.ts";
 import { formerNames, halfRenamed, withFormerNames } from "../../diff/outline/renaming.ts";
 import {
   declarationChanges,
@@ -41,7 +41,7 @@ export interface EditedSpec {
   /** Both sides have at least one check. */
   readonly pairs: readonly CheckPair[];
   /** The edited properties. They count as weaker until the mutants show that they are not. */
-  readonly properties: readonly Change[];
+  readonly properties: readonly OutlineChange[];
   /** The names of those that are only rearranged. */
   readonly rearranged: readonly string[];
   /** The names of those that read no further parameter, if no action has changed. */
@@ -55,7 +55,7 @@ export interface EditedSpec {
 
 export interface DeclaredChanges {
   /** The changes that need no search, with the weakening ones first. */
-  readonly changes: readonly Change[];
+  readonly changes: readonly OutlineChange[];
   readonly editedSpecs: readonly EditedSpec[];
 }
 
@@ -89,7 +89,7 @@ export async function gateChanges(
   return { changes: weakerFirst(joined), editedSpecs: ofModels.flatMap((one) => one.editedSpecs) };
 }
 
-export function weakerFirst(changes: readonly Change[]): Change[] {
+export function weakerFirst(changes: readonly OutlineChange[]): OutlineChange[] {
   return changes.toSorted((a, b) => Number(b.isWeaker) - Number(a.isWeaker));
 }
 
@@ -131,7 +131,7 @@ function paired(before: readonly CiCheck[], after: readonly CiCheck[]): CheckPai
   ];
 }
 
-function checkChanges({ old, now }: CheckPair, top: Place): Change[] {
+function checkChanges({ old, now }: CheckPair, top: Place): OutlineChange[] {
   if (old !== null && now !== null) return inCheck(now, optionChanges(old, now));
   const common = {
     kind: "check",
@@ -143,7 +143,7 @@ function checkChanges({ old, now }: CheckPair, top: Place): Change[] {
   return [{ ...common, change: now === null ? "removed" : "added", isWeaker: now === null }];
 }
 
-function inCheck({ name, at }: CiCheck, differences: readonly Difference[]): Change[] {
+function inCheck({ name, at }: CiCheck, differences: readonly UnplacedChange[]): OutlineChange[] {
   return differences.map((difference) => ({ ...difference, within: [name], location: at }));
 }
 
@@ -153,7 +153,7 @@ async function modelChanges(pairs: readonly CheckPair[], base: BaseConfig): Prom
   const after = pairs.flatMap(({ now }) => now ?? []);
   if (before.length === 0 || after.length === 0) return { changes: [], editedSpecs: [] };
   const top = { file: displayPath(after[0].path), line: 1, column: 1 };
-  const inSpec = (one: Difference, location: Place | null = null): Change => ({
+  const inSpec = (one: UnplacedChange, location: Place | null = null): OutlineChange => ({
     ...one,
     within: [top.file],
     location: location ?? top,
@@ -232,7 +232,7 @@ async function outlinesOf(checks: readonly CiCheck[]): Promise<Map<CiCheck, Chec
   return outlines;
 }
 
-function movedFiles({ moves }: BaseConfig): Difference[] {
+function movedFiles({ moves }: BaseConfig): UnplacedChange[] {
   // An absolute path differs only because the base has its own checkout.
   const moved = [...moves].filter(([former]) => !isAbsolute(former));
   return moved.map(([former, name]) => ({
@@ -244,6 +244,6 @@ function movedFiles({ moves }: BaseConfig): Difference[] {
   }));
 }
 
-function removedConfigs({ gone }: BaseConfig): Difference[] {
+function removedConfigs({ gone }: BaseConfig): UnplacedChange[] {
   return gone.map((name) => ({ kind: "configuration", name, change: "removed", detail: "", isWeaker: true }));
 }

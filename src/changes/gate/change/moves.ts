@@ -5,13 +5,13 @@ import type { CiCheck } from "../recorded-check.ts";
 import type { InBase } from "./base-config.ts";
 
 /** Returns the path that a file of the working tree has in the checkout of the base; null if the base lacks it. */
-export type PathInBase = (path: string) => string | null;
+export type FileInBase = (path: string) => string | null;
 
 /** The names in this configuration are those of the working tree. Its paths still lead into the checkout of the base. */
 export interface RenamedConfig extends LoadedConfig {
   /** The present name of each moved file, by its former name. */
   readonly moves: ReadonlyMap<string, string>;
-  readonly pathInBase: PathInBase;
+  readonly pathInBase: FileInBase;
 }
 
 export interface BaseConfig extends RenamedConfig {
@@ -29,7 +29,7 @@ const FILE_FIELDS = ["spec", "config", "refines", "map"] as const;
 export function withPresentNames(
   base: LoadedConfig,
   config: LoadedConfig,
-  pathInBase: PathInBase,
+  pathInBase: FileInBase,
 ): RenamedConfig {
   const [before, after] = [pathsByName(base), pathsByName(config)];
   const gone = [...before].filter(([name]) => !after.has(name));

@@ -1,7 +1,7 @@
 /** Compares the fields of a check in two revisions. A change counts as weaker unless a rule here says that it is not. */
 
 import { isTla } from "../../../check/options/tla-files.ts";
-import type { Difference } from "../../diff/outline/change.ts";
+import type { UnplacedChange } from "../../diff/outline/change.ts";
 import { changedPairs, changeOf } from "../../diff/paired.ts";
 import type { CheckConfig } from "../config.ts";
 import { CHECK_FIELDS, type CiCheck } from "../recorded-check.ts";
@@ -72,7 +72,7 @@ function failsOnTypes({ types, strict }: CiCheck): boolean {
   return types === undefined ? strict !== false : types === "error";
 }
 
-export function optionChanges(old: CiCheck, now: CiCheck): Difference[] {
+export function optionChanges(old: CiCheck, now: CiCheck): UnplacedChange[] {
   const options = changedPairs([old, now], fieldsOf).map((pair) => ({
     kind: BOUNDS.includes(pair.name) ? "bound" : "option",
     name: pair.name,
@@ -102,7 +102,7 @@ function allowancesOf({
   allow,
   allowNotes,
   known,
-}: CiCheck): [string, Pick<Difference, "name" | "detail">][] {
+}: CiCheck): [string, Pick<UnplacedChange, "name" | "detail">][] {
   const lists = {
     "allow.neverEnabled": allow?.neverEnabled,
     "allow.vacuous": allow?.vacuous,
@@ -110,7 +110,7 @@ function allowancesOf({
     known,
   };
   return Object.entries(lists).flatMap(([detail, names = []]) =>
-    names.map((name): [string, Pick<Difference, "name" | "detail">] => [
+    names.map((name): [string, Pick<UnplacedChange, "name" | "detail">] => [
       `${detail} ${name}`,
       { name, detail },
     ]),

@@ -5,18 +5,18 @@ import { codeOf } from "../../../check/load/spec-code.ts";
 import { isTla } from "../../../check/options/tla-files.ts";
 import type { SpecCode } from "../../../sanitizer/limits/only-limit.ts";
 import type { ParsedModule } from "../../../sanitizer/lint/parsed-module.ts";
-import type { Node } from "../../../sanitizer/lint/syntax.ts";
+import type { SyntaxNode } from "../../../sanitizer/lint/syntax.ts";
 import type { CiCheck } from "../recorded-check.ts";
 import { isOnlyForDriver } from "./driver-strings.ts";
 
-export interface PossiblePath {
+export interface PossibleFile {
   readonly text: string;
   /** Whether only a driver gets this string. The answer is costly, and few strings need it. */
   readonly isOfDriver: () => boolean;
 }
 
 /** Returns the strings in the spec's own code; none if the spec cannot open files. */
-export async function possiblePaths(check: CiCheck): Promise<PossiblePath[]> {
+export async function possiblePaths(check: CiCheck): Promise<PossibleFile[]> {
   if (isTla(check.path)) {
     const { possiblePathsInTla } = await import("../../../check/load/tla-bundle.ts");
     return possiblePathsInTla(check.path, check.files ?? {}).map((text) => ({
@@ -55,20 +55,20 @@ async function codeIfReading({ path, files = {} }: CiCheck): Promise<SpecCode | 
   }
 }
 
-function stringOf(node: Node): string | null {
+function stringOf(node: SyntaxNode): string | null {
   if (node.type === "TemplateElement") return node.value.cooked ?? null;
   return node.type === "Literal" && typeof node.value === "string" ? node.value : null;
 }
 
 /** For an import by a pattern, esbuild writes a table of the files. They are compared as code. */
-function isKeyOfImport(module: ParsedModule, node: Node, text: string): boolean {
+function isKeyOfImport(module: ParsedModule, node: SyntaxNode, text: string): boolean {
   const parent = module.parentOf(node);
   if (parent?.type !== "Property" || parent.key !== node) return false;
   const named = join(dirname(module.fileOf(node)!.path!), text);
   return module.files.some(({ file }) => file.path === named);
 }
 
-function usesPlace(module: ParsedModule, node: Node): boolean {
+function usesPlace(module: ParsedModule, node: SyntaxNode): boolean {
   if (node.type === "MetaProperty") return node.meta.name === "import";
   if (node.type === "ImportExpression") return true;
   return ["__dirname", "__filename"].includes(module.globalNameOf(node) ?? "");

@@ -6,7 +6,7 @@
 import { wrongOption } from "../../../base/errors.ts";
 import { groups } from "../../../base/maps.ts";
 import { isTla } from "../../../check/options/tla-files.ts";
-import type { Change } from "../../diff/outline/change.ts";
+import type { OutlineChange } from "../../diff/outline/change.ts";
 import type { Base } from "../base-revision.ts";
 import { newFallbacks } from "../fallback/new-fallbacks.ts";
 import type { LoadedConfig } from "../load-config.ts";
@@ -71,7 +71,7 @@ export async function recordingBranches(
 export interface JudgedChange {
   readonly report: Omit<ChangeReport, "sourceRoot">;
   /** The changes that were judged after the checks. The report has them too. */
-  readonly judged: readonly Change[];
+  readonly judged: readonly OutlineChange[];
 }
 
 export async function judgeChange(

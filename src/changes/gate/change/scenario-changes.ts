@@ -4,12 +4,12 @@ import { dirname, resolve } from "node:path";
 import { orElse } from "../../../base/errors.ts";
 import { decoded } from "../../../base/text/decoded.ts";
 import { yamlValue } from "../../../check/trace-files/yaml.ts";
-import type { Difference } from "../../diff/outline/change.ts";
+import type { UnplacedChange } from "../../diff/outline/change.ts";
 import { changedPairs, changeOf } from "../../diff/paired.ts";
 import type { LoadedConfig } from "../load-config.ts";
-import type { BaseConfig, PathInBase } from "./moves.ts";
+import type { BaseConfig, FileInBase } from "./moves.ts";
 
-export function scenarioChanges(base: BaseConfig, config: LoadedConfig): Difference[] {
+export function scenarioChanges(base: BaseConfig, config: LoadedConfig): UnplacedChange[] {
   const pathsByName = ({ scenarios }: LoadedConfig) =>
     scenarios.map(({ name, path }) => [name, path] as const);
   return changedPairs([base, config], pathsByName)
@@ -23,7 +23,7 @@ export function scenarioChanges(base: BaseConfig, config: LoadedConfig): Differe
     }));
 }
 
-function isSame(oldFile: string, newFile: string, pathInBase: PathInBase): boolean {
+function isSame(oldFile: string, newFile: string, pathInBase: FileInBase): boolean {
   const [before, after] = [oldFile, newFile].map((file) => orElse(() => linesOf(file), null));
   // A scenario that cannot be read counts as changed. Its replay names the cause.
   if (before === null || after === null) return false;

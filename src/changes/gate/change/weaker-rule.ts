@@ -1,7 +1,7 @@
 /** Decides whether a weaker gate fails the run. */
 
 import { wrongOption } from "../../../base/errors.ts";
-import type { Arguments } from "../../../check/command-line/arguments.ts";
+import type { CommandArguments } from "../../../check/command-line/arguments.ts";
 import { labelsIn } from "./github-event.ts";
 
 export interface WeakerRule {
@@ -10,7 +10,10 @@ export interface WeakerRule {
   readonly label: string | null;
 }
 
-export function weakerRuleOf({ flags, values }: Arguments, environment: NodeJS.ProcessEnv): WeakerRule {
+export function weakerRuleOf(
+  { flags, values }: CommandArguments,
+  environment: NodeJS.ProcessEnv,
+): WeakerRule {
   const label = values.get("weaker-label")?.[0];
   if (label === undefined) return { fails: flags.has("fail-on-weaker"), label: null };
   if (flags.has("fail-on-weaker"))

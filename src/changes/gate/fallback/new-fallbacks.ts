@@ -1,12 +1,12 @@
 /** A check that falls back, and did not in the base, covers less. That weakens the gate like a lower bound. */
-import type { Change } from "../../diff/outline/change.ts";
+import type { OutlineChange } from "../../diff/outline/change.ts";
 import { extraRow, type FinishedChecks } from "../change/finished-checks.ts";
 import { checkPairs } from "../change/gate-changes.ts";
 import type { CiCheck } from "../recorded-check.ts";
 import { whyOutOfReach } from "./fallback.ts";
 
-export async function newFallbacks(run: FinishedChecks): Promise<Change[]> {
-  const changes: Change[] = [];
+export async function newFallbacks(run: FinishedChecks): Promise<OutlineChange[]> {
+  const changes: OutlineChange[] = [];
   for (const { old, now } of checkPairs(run.base.config!, run.config)) {
     const row = run.rows.find(({ index }) => index === now?.index);
     // A new field `fallback` is a weaker option already.

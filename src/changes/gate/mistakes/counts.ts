@@ -1,7 +1,7 @@
 /** How much of an edited spec the mutants have covered. This is the field `mutants` of the JSON report. */
 
 import { listed, plural } from "../../../base/text/layout.ts";
-import type { Catalogue, Mistake } from "../../mutate/evidence/catalogue.ts";
+import type { Catalogue, CaughtMutant } from "../../mutate/evidence/catalogue.ts";
 import type { PairedMistake } from "../../mutate/evidence/comparison.ts";
 import { mutantTextOf } from "../../mutate/evidence/mutant-text.ts";
 import type { PlacedMutant } from "../../mutate/read-mutants.ts";
@@ -54,7 +54,7 @@ export function countsOf(
   };
 }
 
-export function violatedBy(mistakes: readonly Mistake[]): string[] {
+export function violatedBy(mistakes: readonly CaughtMutant[]): string[] {
   const failures = mistakes.flatMap(({ witnesses }) => witnesses.filter(({ kind }) => kind === "property"));
   return [...new Set(failures.map(({ name }) => name))];
 }

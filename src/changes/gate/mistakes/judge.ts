@@ -7,10 +7,10 @@
 
 import { UserError } from "../../../base/errors.ts";
 import { displayPath } from "../../../base/os/paths.ts";
-import { type Change, MISTAKE } from "../../diff/outline/change.ts";
+import { MISTAKE, type OutlineChange } from "../../diff/outline/change.ts";
 import type { PairedMistake } from "../../mutate/evidence/comparison.ts";
 import { judgeProperties, type PropertyJudgement } from "../../mutate/evidence/edited-property.ts";
-import { Escapes, mistakeOfEmptied } from "../../mutate/evidence/escapes.ts";
+import { EscapedMistakes, mistakeOfEmptied } from "../../mutate/evidence/escapes.ts";
 import { judgementInWords } from "../../mutate/evidence/property-text.ts";
 import { type FinishedChecks, whyEnded } from "../change/finished-checks.ts";
 import type { EditedSpec } from "../change/gate-changes.ts";
@@ -19,7 +19,7 @@ import { countsOf, type MutantCounts, type TriedCounts, violatedBy } from "./cou
 import { changeOfEmptied, changeOfLost, lostMistake } from "./lost-mistake.ts";
 import { untestedProperties } from "./rewritten-rules.ts";
 import { hasSameSearch } from "./same-search.ts";
-import { checksOf, isProbed, type Trial, withTrial } from "./trial.ts";
+import { checksOf, isProbed, type MutantTrial, withTrial } from "./trial.ts";
 import { firstLost, lostBy } from "./whole-checks.ts";
 
 const NO_MODEL = "none of its checks suits mutants";
@@ -28,7 +28,7 @@ const BY_TEXT = "Its text decides.";
 
 export interface JudgedEdit<Counts = MutantCounts> {
   /** The edited and the emptied properties, and the lost mistakes. */
-  readonly changes: readonly Change[];
+  readonly changes: readonly OutlineChange[];
   readonly counts: Counts;
 }
 
@@ -42,7 +42,7 @@ export async function judgeByMutants(edited: EditedSpec, run: FinishedChecks): P
 }
 
 /** A slow machine must not let a weaker gate pass. */
-function notCompared(file: string, why: string): Change {
+function notCompared(file: string, why: string): OutlineChange {
   const common = { kind: "spec", name: file, change: "changed", within: [], isWeaker: true } as const;
   return { ...common, detail: `NOT COMPARED: ${why}`, location: { file, line: 1, column: 1 } };
 }
@@ -68,7 +68,7 @@ async function tried(edited: EditedSpec, run: FinishedChecks): Promise<JudgedEdi
   }
 }
 
-async function judge(trial: Trial): Promise<JudgedEdit<TriedCounts>> {
+async function judge(trial: MutantTrial): Promise<JudgedEdit<TriedCounts>> {
   const { comparison, edited, probed, run } = trial;
   const catalogue = await baseCatalogue(comparison.old, probed.old, run);
   const mistakes = comparison.paired(catalogue);
@@ -78,10 +78,10 @@ async function judge(trial: Trial): Promise<JudgedEdit<TriedCounts>> {
   for (const name of edited.reworded)
     if (!rearranged.includes(name) && (await hasSameSearch(trial, name))) rearranged.push(name);
   const judgements = await judgeProperties(comparison, mistakes, { names, rearranged });
-  const changes: Change[] = [];
+  const changes: OutlineChange[] = [];
   for (const one of edited.properties)
     changes.push(await withJudgement(trial, one, judgements.get(one.name)!));
-  const escapes = await Escapes.afterReplays(comparison, mistakes);
+  const escapes = await EscapedMistakes.afterReplays(comparison, mistakes);
   // One lost mistake suffices, and usually explains the others.
   if (changes.every(({ mistake }) => mistake === undefined))
     changes.push(...(await losses(trial, mistakes, escapes)));
@@ -95,7 +95,11 @@ async function judge(trial: Trial): Promise<JudgedEdit<TriedCounts>> {
   return { changes, counts: countsOf(catalogue, mistakes, edited.selected, outcomes) };
 }
 
-async function losses(trial: Trial, mistakes: readonly PairedMistake[], escapes: Escapes): Promise<Change[]> {
+async function losses(
+  trial: MutantTrial,
+  mistakes: readonly PairedMistake[],
+  escapes: EscapedMistakes,
+): Promise<OutlineChange[]> {
   const lost = await firstLost(trial, escapes);
   if (lost !== null) return [changeOfLost(trial, lost)];
   return emptiedProperties(
@@ -104,7 +108,11 @@ async function losses(trial: Trial, mistakes: readonly PairedMistake[], escapes:
   );
 }
 
-async function withJudgement(trial: Trial, change: Change, judgement: PropertyJudgement): Promise<Change> {
+async function withJudgement(
+  trial: MutantTrial,
+  change: OutlineChange,
+  judgement: PropertyJudgement,
+): Promise<OutlineChange> {
   const judged = { ...change, isWeaker: judgement.outcome !== "kept", evidence: judgementInWords(judgement) };
   if (!("mistake" in judgement)) return judged;
   const lost = judgement.outcome === "lost" ? await lostBy(trial, change.name, judgement.mistake) : null;
@@ -113,9 +121,12 @@ async function withJudgement(trial: Trial, change: Change, judgement: PropertyJu
 }
 
 /** Looks at the unedited properties, which an edit of the actions may have emptied. */
-async function emptiedProperties(trial: Trial, mistakes: readonly PairedMistake[]): Promise<Change[]> {
+async function emptiedProperties(
+  trial: MutantTrial,
+  mistakes: readonly PairedMistake[],
+): Promise<OutlineChange[]> {
   const { comparison, edited } = trial;
-  const changes: Change[] = [];
+  const changes: OutlineChange[] = [];
   for (const name of violatedBy(mistakes)) {
     const failure = comparison.failureNow({ kind: "property", name });
     const isChecked = (await comparison.now.models(failure)).length > 0;

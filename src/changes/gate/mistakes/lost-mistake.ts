@@ -7,19 +7,19 @@ import { listed } from "../../../base/text/layout.ts";
 import { attempt } from "../../../check/command-line/files.ts";
 import { hashOf } from "../../../check/load/content-hash.ts";
 import { mapFiles } from "../../../check/options/tla-files.ts";
-import { type Change, type LostMistake, MISTAKE } from "../../diff/outline/change.ts";
+import { type LostMistake, MISTAKE, type OutlineChange } from "../../diff/outline/change.ts";
 import { mutantTextOf, patchOf } from "../../mutate/evidence/mutant-text.ts";
-import type { Failure } from "../../mutate/evidence/witness.ts";
+import type { FailureName } from "../../mutate/evidence/witness.ts";
 import type { PlacedMutant } from "../../mutate/read-mutants.ts";
 import { pathInRepository, repositoryRoot } from "../../revisions/git.ts";
 import { type CiCheck, wordsOf } from "../recorded-check.ts";
-import type { Trial } from "./trial.ts";
+import type { MutantTrial } from "./trial.ts";
 import type { Lost } from "./whole-checks.ts";
 
 /** The folder for the base's files. It lies within the project, so that its spec finds the installed packages. */
 const BASE_FOLDER = "dscheck-base";
 
-export function changeOfLost(trial: Trial, lost: Lost): Change {
+export function changeOfLost(trial: MutantTrial, lost: Lost): OutlineChange {
   const mistake = lostMistake(trial, lost);
   const failures = listed(lost.mistake.witnesses.map(failureInWords));
   const hasCounts = trial.probed.now.some(({ counts = {} }) => Object.keys(counts).length > 0);
@@ -36,7 +36,7 @@ export function changeOfLost(trial: Trial, lost: Lost): Change {
   };
 }
 
-export function changeOfEmptied(trial: Trial, name: string, lost: Lost): Change {
+export function changeOfEmptied(trial: MutantTrial, name: string, lost: Lost): OutlineChange {
   const mistake = lostMistake(trial, lost);
   return {
     kind: "property",
@@ -50,16 +50,19 @@ export function changeOfEmptied(trial: Trial, name: string, lost: Lost): Change 
   };
 }
 
-function failureInWords({ kind, name }: Failure): string {
+function failureInWords({ kind, name }: FailureName): string {
   if (kind === "deadlock") return "a deadlock";
   return kind === "assertion" ? `a failed assertion in ${name}` : `a failure of ${name}`;
 }
 
-function placeOf({ probed }: Trial, { file, line }: LostMistake): Pick<Change, "within" | "location"> {
+function placeOf(
+  { probed }: MutantTrial,
+  { file, line }: LostMistake,
+): Pick<OutlineChange, "within" | "location"> {
   return { within: [displayPath(probed.now[0].path)], location: { file, line, column: 1 } };
 }
 
-export function lostMistake(trial: Trial, lost: Lost): LostMistake {
+export function lostMistake(trial: MutantTrial, lost: Lost): LostMistake {
   return {
     ...mutantTextOf(trial.comparison.now.mutants[lost.mistake.partner]),
     commands: commandsNow(trial, lost),
@@ -67,7 +70,7 @@ export function lostMistake(trial: Trial, lost: Lost): LostMistake {
   };
 }
 
-function commandsNow(trial: Trial, { mistake, now }: Lost): string[] {
+function commandsNow(trial: MutantTrial, { mistake, now }: Lost): string[] {
   const placed = trial.comparison.now.mutants[mistake.partner];
   const root = realPath(repositoryRoot(trial.run.config.directory)!);
   const file = writePatch(trial, placed, root);
@@ -82,7 +85,7 @@ function commandsNow(trial: Trial, { mistake, now }: Lost): string[] {
   return [`${git} apply ${name}`, commandOf(now, displayPath), `${git} apply --reverse ${name}`];
 }
 
-function commandsInBase(trial: Trial, { mistake, old }: Lost): string[] {
+function commandsInBase(trial: MutantTrial, { mistake, old }: Lost): string[] {
   const { base, config } = trial.run;
   const root = realPath(base.config!.root);
   const file = writePatch(trial, trial.comparison.old.mutants[mistake.mutant], root);
@@ -107,7 +110,7 @@ function commandOf({ types, ...check }: CiCheck, show: (path: string) => string)
  * The next run does not delete the patch, because the last command needs it after that run. Its name depends on its
  * content, so an old patch is never taken for a new one.
  */
-function writePatch({ run }: Trial, placed: PlacedMutant, root: string): string {
+function writePatch({ run }: MutantTrial, placed: PlacedMutant, root: string): string {
   const { reportDirectory } = run.config;
   const patch = patchOf(placed, pathInRepository(placed.path, root));
   const store = new Store(join(reportDirectory, "mistakes"), /^[0-9a-f]{8}\.patch$/);

@@ -6,23 +6,23 @@
  */
 
 import { displayPath } from "../../../base/os/paths.ts";
-import type { Change } from "../../diff/outline/change.ts";
-import type { Catalogue, Mistake } from "../../mutate/evidence/catalogue.ts";
-import { type Comparison, hasSteps, type PairedMistake } from "../../mutate/evidence/comparison.ts";
+import type { OutlineChange } from "../../diff/outline/change.ts";
+import type { Catalogue, CaughtMutant } from "../../mutate/evidence/catalogue.ts";
+import { hasSteps, type MutantComparison, type PairedMistake } from "../../mutate/evidence/comparison.ts";
 import { mutantTextOf } from "../../mutate/evidence/mutant-text.ts";
-import type { Failure } from "../../mutate/evidence/witness.ts";
+import type { FailureName } from "../../mutate/evidence/witness.ts";
 import { violatedBy } from "./counts.ts";
 import { hasSameSearch } from "./same-search.ts";
-import type { Trial } from "./trial.ts";
+import type { MutantTrial } from "./trial.ts";
 
 export async function untestedProperties(
-  trial: Trial,
+  trial: MutantTrial,
   catalogue: Catalogue,
   paired: readonly PairedMistake[],
-): Promise<Change[]> {
+): Promise<OutlineChange[]> {
   const { comparison, edited } = trial;
   const ofEditedCode = catalogue.mistakes.filter(({ mutant }) => !comparison.partners.has(mutant));
-  const changes: Change[] = [];
+  const changes: OutlineChange[] = [];
   for (const name of violatedBy(ofEditedCode)) {
     const mistake = ofEditedCode.find((one) => violatedBy([one]).includes(name))!;
     const isGoal = mistake.witnesses.some((one) => one.name === name && one.isGoal);
@@ -39,7 +39,7 @@ export async function untestedProperties(
 }
 
 /** False only if the models are small, and no mutant of the new code has the failure in a whole search. */
-async function mayGuardNewCode({ now, partners }: Comparison, failure: Failure): Promise<boolean> {
+async function mayGuardNewCode({ now, partners }: MutantComparison, failure: FailureName): Promise<boolean> {
   const kept = new Set(partners.values());
   const added = (await now.mutantsOfRules()).filter((mutant) => !kept.has(mutant));
   for (const model of await now.models(failure)) {
@@ -52,8 +52,8 @@ async function mayGuardNewCode({ now, partners }: Comparison, failure: Failure):
 
 /** An edit may keep all counts, and still store other values. So this compares the states along the steps of each mistake. */
 async function hasSameStates(
-  comparison: Comparison,
-  mistakes: readonly Mistake[],
+  comparison: MutantComparison,
+  mistakes: readonly CaughtMutant[],
   name: string,
 ): Promise<boolean> {
   const witnesses = mistakes.flatMap(({ witnesses }) => witnesses.filter((one) => one.name === name));
@@ -67,11 +67,11 @@ async function hasSameStates(
 }
 
 function changeOf(
-  { comparison, probed, run }: Trial,
+  { comparison, probed, run }: MutantTrial,
   name: string,
-  { mutant }: Mistake,
+  { mutant }: CaughtMutant,
   hasOthers: boolean,
-): Change {
+): OutlineChange {
   const file = displayPath(probed.now[0].path);
   const place = `line ${mutantTextOf(comparison.old.mutants[mutant]).line} in ${run.base.revision}`;
   const finding = hasOthers

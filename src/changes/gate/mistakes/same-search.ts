@@ -2,10 +2,10 @@
 import { judgementOf } from "../../../report/conclusion.ts";
 import { extraRow, throwIfEnded } from "../change/finished-checks.ts";
 import type { CiRow } from "../gate-text.ts";
-import type { Trial } from "./trial.ts";
+import type { MutantTrial } from "./trial.ts";
 
 /** Whether some ordinary search decides the property in both versions, and all such searches count the same. */
-export async function hasSameSearch({ edited, run }: Trial, name: string): Promise<boolean> {
+export async function hasSameSearch({ edited, run }: MutantTrial, name: string): Promise<boolean> {
   let isShown = false;
   for (const { old, now } of edited.pairs) {
     const row = run.rows.find(({ index }) => index === now?.index);

@@ -1,7 +1,7 @@
 /** Opens both versions of an edited spec with their mutants. */
 
 import { checkOptions } from "../../../check/options/options.ts";
-import { Comparison } from "../../mutate/evidence/comparison.ts";
+import { MutantComparison } from "../../mutate/evidence/comparison.ts";
 import { MutableSpec } from "../../mutate/evidence/mutable-spec.ts";
 import type { InBase } from "../change/base-config.ts";
 import { type FinishedChecks, throwIfEnded } from "../change/finished-checks.ts";
@@ -15,12 +15,12 @@ export interface BothChecks {
   readonly now: readonly CiCheck[];
 }
 
-export interface Trial {
+export interface MutantTrial {
   readonly edited: EditedSpec;
   readonly run: FinishedChecks;
   /** The checks in whose models the mutants are tried. The index in such a list names a model. */
   readonly probed: BothChecks;
-  readonly comparison: Comparison;
+  readonly comparison: MutantComparison;
 }
 
 /** Returns the checks that expect no violation. Those of the base keep their own order, on which its catalogue depends. */
@@ -42,7 +42,7 @@ export function isProbed({ refines }: CiCheck): boolean {
 export async function withTrial<Result>(
   edited: EditedSpec,
   run: FinishedChecks,
-  work: (trial: Trial) => Promise<Result>,
+  work: (trial: MutantTrial) => Promise<Result>,
 ): Promise<Result> {
   const { old, now } = checksOf(edited);
   const probed = { old: old.filter(isProbed), now: now.filter(isProbed).map((check) => asRun(check, run)) };
@@ -56,7 +56,7 @@ export async function withTrial<Result>(
     opened.push(await open(probed.now, run, (task) => task()));
     const checks = new Map(edited.pairs.map(modelsOf));
     const { renamed, former } = edited;
-    const comparison = new Comparison({ old: opened[0], now: opened[1], checks, renamed, former });
+    const comparison = new MutantComparison({ old: opened[0], now: opened[1], checks, renamed, former });
     return await work({ edited, run, probed, comparison });
   } finally {
     for (const spec of opened) await spec.end();

@@ -5,7 +5,7 @@
 
 import { judgementOf } from "../../../report/conclusion.ts";
 import type { PairedMistake } from "../../mutate/evidence/comparison.ts";
-import type { Escapes } from "../../mutate/evidence/escapes.ts";
+import type { EscapedMistakes } from "../../mutate/evidence/escapes.ts";
 import { mutatedSource } from "../../mutate/evidence/mutant-text.ts";
 import type { PlacedMutant } from "../../mutate/read-mutants.ts";
 import { extraRow, type FinishedChecks, throwIfEnded } from "../change/finished-checks.ts";
@@ -13,7 +13,7 @@ import { boundedCheck } from "../fallback/bounded-check.ts";
 import { whyOutOfReach } from "../fallback/fallback.ts";
 import type { CiRow } from "../gate-text.ts";
 import type { CiCheck } from "../recorded-check.ts";
-import { type BothChecks, checksOf, type Trial } from "./trial.ts";
+import { type BothChecks, checksOf, type MutantTrial } from "./trial.ts";
 
 /** A mutant may have endless states. So its check gets this much more time than the slowest check of the gate took. */
 const TIME = { factor: 5, addedSeconds: 60 } as const;
@@ -28,7 +28,7 @@ export interface Lost {
   readonly now: CiCheck;
 }
 
-export async function firstLost(trial: Trial, escapes: Escapes): Promise<Lost | null> {
+export async function firstLost(trial: MutantTrial, escapes: EscapedMistakes): Promise<Lost | null> {
   const { edited, probed } = trial;
   let triedCount = 0;
   for await (const mistake of escapes.suspects()) {
@@ -45,7 +45,7 @@ export async function firstLost(trial: Trial, escapes: Escapes): Promise<Lost | 
 }
 
 /** Returns null unless a check of one property alone shows that it has lost a mistake. `name` is that of the base. */
-export async function lostBy(trial: Trial, name: string, mistake: PairedMistake): Promise<Lost | null> {
+export async function lostBy(trial: MutantTrial, name: string, mistake: PairedMistake): Promise<Lost | null> {
   const { comparison, probed } = trial;
   const witness = mistake.witnesses.find((one) => one.name === name)!;
   const failure = comparison.failureNow(witness);
@@ -63,7 +63,7 @@ function withOnly(property: string, { only, skipProperties, ...check }: CiCheck)
 }
 
 async function outcomeOf(
-  { comparison, edited, run }: Trial,
+  { comparison, edited, run }: MutantTrial,
   mistake: PairedMistake,
   checks: BothChecks,
 ): Promise<Lost | "caught" | "undecided"> {

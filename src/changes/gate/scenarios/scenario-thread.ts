@@ -13,19 +13,19 @@ import { type FileRequest, runReplay } from "../../../check/replay/run-replay.ts
 import { muted } from "../../../check/replay/scenario-model.ts";
 import { readScenario } from "../../../check/trace-files/scenario-file.ts";
 import { supposing } from "../../../engine/evaluation/evaluate-spec.ts";
-import { type Claim, runScenario, ScenarioError } from "../../../engine/step/scenario.ts";
+import { runScenario, type ScenarioClaim, ScenarioError } from "../../../engine/step/scenario.ts";
 import { actionText } from "../../../engine/step/step-text.ts";
 import type { Stepper } from "../../../engine/step/stepper.ts";
 import type { ReportInput } from "../../../report/formats/report-input.ts";
 import { membersOf, nameOfId } from "../../../spec/values/ids.ts";
 
-export interface Replayed {
+export interface ScenarioResult {
   readonly message: string;
   /** The trace of a scenario that has failed; null if it has passed. */
   readonly failed: ReportInput | null;
 }
 
-export async function replayScenario(file: string): Promise<Replayed> {
+export async function replayScenario(file: string): Promise<ScenarioResult> {
   const request = { ...readScenario(file, readText(file)), fullStates: false };
   const { claim, scenario } = request;
   if (claim === null)
@@ -71,7 +71,7 @@ interface End {
   readonly isFailure: boolean;
 }
 
-function endOf(stepper: Stepper, { scenario }: Pick<FileRequest, "scenario">, claim: Claim): End {
+function endOf(stepper: Stepper, { scenario }: Pick<FileRequest, "scenario">, claim: ScenarioClaim): End {
   try {
     // The check that found the trace may accept deadlocks.
     const failure = runScenario(stepper, scenario).findings.find(

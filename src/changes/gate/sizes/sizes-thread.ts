@@ -13,14 +13,14 @@ import { ALLOWANCES, checkAllowances } from "../coverage/coverage.ts";
 import { signatureOf } from "../load-config.ts";
 import { type CiCheck, optionsOf } from "../recorded-check.ts";
 
-export interface Sizes {
+export interface SizedChecks {
   /** They all still have the index of the check in the configuration. */
   readonly checks: readonly CiCheck[];
   /** The names of the sizes that have more nodes than the main one. */
   readonly skipped: readonly string[];
 }
 
-export async function sizesOf({ sizes: _sizes, ...main }: CiCheck): Promise<Sizes> {
+export async function sizesOf({ sizes: _sizes, ...main }: CiCheck): Promise<SizedChecks> {
   mute(true);
   const loaded = await loadSpec(main.path);
   const { spec } = loaded;

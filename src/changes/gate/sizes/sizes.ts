@@ -7,7 +7,7 @@ import { preparingLimits } from "../../../check/load/thread-limits.ts";
 import { show } from "../../../check/options/shapes.ts";
 import type { LoadedConfig } from "../load-config.ts";
 import type { CiCheck } from "../recorded-check.ts";
-import type { Sizes } from "./sizes-thread.ts";
+import type { SizedChecks } from "./sizes-thread.ts";
 
 /** This limit ends a spec that never finishes loading. */
 const SECONDS_MAX = 60;
@@ -33,7 +33,7 @@ export async function withSizes(
 }
 
 /** Each spec gets its own thread, because two specs may declare different record types of one name. */
-async function sizesOf(check: CiCheck, secondsMax: number | null): Promise<Sizes> {
+async function sizesOf(check: CiCheck, secondsMax: number | null): Promise<SizedChecks> {
   const thread = new SpecThread<typeof import("./sizes-thread.ts")>(
     new URL("./sizes-thread.js", import.meta.url),
     { limits: preparingLimits(Math.min(secondsMax ?? SECONDS_MAX, SECONDS_MAX)) },

@@ -1,6 +1,6 @@
 /** Lists the mistakes that the checks of a spec catch: the mutants of its rules that fail, each with its witnesses. */
 import type { MutableSpec } from "./mutable-spec.ts";
-import { type Failure, isSameFailure, type Wanted, type Witness } from "./witness.ts";
+import { type FailureName, isSameFailure, type Wanted, type Witness } from "./witness.ts";
 
 /** A larger spec gets an even sample of its mutants. */
 const MUTANTS_MAX = 200;
@@ -13,7 +13,7 @@ export interface ModelWitness extends Witness {
   readonly model: number;
 }
 
-export interface Mistake {
+export interface CaughtMutant {
   /** The index of the mutant. */
   readonly mutant: number;
   /** One for each failure, and never none. */
@@ -21,7 +21,7 @@ export interface Mistake {
 }
 
 export interface Catalogue {
-  readonly mistakes: readonly Mistake[];
+  readonly mistakes: readonly CaughtMutant[];
   readonly triedCount: number;
 }
 
@@ -41,7 +41,7 @@ export async function catalogueOf(
     const size = await spec.sizeOf(model);
     searchedWhole.set(model, size === null ? [] : evenSample(tried, Math.floor(WHOLE_WORK_MAX / size.work)));
   }
-  const mistakes: Mistake[] = [];
+  const mistakes: CaughtMutant[] = [];
   for (const [at, mutant] of tried.entries()) {
     const witnesses = await witnessesOf(spec, mutant, { searchedWhole, wanted, own });
     if (witnesses.length > 0) mistakes.push({ mutant, witnesses });
@@ -55,7 +55,7 @@ interface SearchPlan {
   readonly searchedWhole: ReadonlyMap<number, readonly number[]>;
   readonly wanted: Wanted;
   /** The failures without a mutant. */
-  readonly own: readonly Failure[];
+  readonly own: readonly FailureName[];
 }
 
 async function witnessesOf(

@@ -1,20 +1,20 @@
 /** Two versions of a spec with their paired mutants, and the probes that try a mistake of the old one in the new one. */
-import type { Catalogue, Mistake, ModelWitness } from "./catalogue.ts";
+import type { Catalogue, CaughtMutant, ModelWitness } from "./catalogue.ts";
 import type { FormerNames } from "./former-names.ts";
 import type { MutableSpec } from "./mutable-spec.ts";
 import { pairedMutants } from "./pairing.ts";
-import type { Failure, Sought, TakenSteps, Wanted, WitnessStep } from "./witness.ts";
+import type { FailureName, QuickSearchResult, TakenSteps, Wanted, WitnessStep } from "./witness.ts";
 
 /** A search in the new version gets this many times the work that has found the failure in the old one. */
 const EFFORT = 5;
 
 /** A mistake whose code the new version still has. */
-export interface PairedMistake extends Mistake {
+export interface PairedMistake extends CaughtMutant {
   /** The index of the mutant in the new version. */
   readonly partner: number;
 }
 
-export interface Versions {
+export interface MutatedVersions {
   readonly old: MutableSpec;
   readonly now: MutableSpec;
   /** By the index of an old check: that of the same check in the new version. */
@@ -24,13 +24,13 @@ export interface Versions {
   readonly former: FormerNames;
 }
 
-export class Comparison {
+export class MutantComparison {
   readonly old: MutableSpec;
   readonly now: MutableSpec;
   readonly partners: ReadonlyMap<number, number>;
-  readonly #versions: Versions;
+  readonly #versions: MutatedVersions;
 
-  constructor(versions: Versions) {
+  constructor(versions: MutatedVersions) {
     this.#versions = versions;
     this.old = versions.old;
     this.now = versions.now;
@@ -45,7 +45,7 @@ export class Comparison {
   }
 
   /** Returns the failure of a witness under the name that it has in the new version. */
-  failureNow({ kind, name }: Failure): Failure {
+  failureNow({ kind, name }: FailureName): FailureName {
     return { kind, name: (kind === "property" && this.#versions.renamed.get(name)) || name };
   }
 
@@ -96,7 +96,7 @@ export class Comparison {
   }
 }
 
-export interface SoughtIn extends Pick<Sought, "isComplete"> {
+export interface SoughtIn extends Pick<QuickSearchResult, "isComplete"> {
   readonly found: ModelWitness | null;
 }
 

@@ -8,9 +8,9 @@
  */
 import type { PlacedMutant } from "../read-mutants.ts";
 import type { ModelWitness } from "./catalogue.ts";
-import { type Comparison, hasSteps, type PairedMistake } from "./comparison.ts";
+import { hasSteps, type MutantComparison, type PairedMistake } from "./comparison.ts";
 import type { MutableSpec } from "./mutable-spec.ts";
-import { type Failure, isSameFailure } from "./witness.ts";
+import { type FailureName, isSameFailure } from "./witness.ts";
 
 export type PropertyJudgement =
   /** The property still catches this many mistakes. If it is "kept", they also test the edit. */
@@ -36,7 +36,7 @@ interface Kept {
 
 /** Judges all edited properties together, because they may share a helper, which only one of them needs to test. */
 export async function judgeProperties(
-  comparison: Comparison,
+  comparison: MutantComparison,
   mistakes: readonly PairedMistake[],
   { names, rearranged }: { readonly names: readonly string[]; readonly rearranged: readonly string[] },
 ): Promise<Map<string, PropertyJudgement>> {
@@ -66,7 +66,7 @@ export async function judgeProperties(
 }
 
 async function mistakesKeptBy(
-  comparison: Comparison,
+  comparison: MutantComparison,
   mistakes: readonly PairedMistake[],
   name: string,
 ): Promise<Kept | PropertyJudgement> {
@@ -84,7 +84,7 @@ async function mistakesKeptBy(
 }
 
 async function witnessNow(
-  comparison: Comparison,
+  comparison: MutantComparison,
   mutant: number,
   witness: ModelWitness,
 ): Promise<ModelWitness | "lost" | "later"> {
@@ -104,7 +104,7 @@ interface EditedCode {
 }
 
 /** A helper counts as removed if the property no longer calls it, even if the rules still do. */
-async function editedCodeOf({ old, now, partners }: Comparison, name: string): Promise<EditedCode> {
+async function editedCodeOf({ old, now, partners }: MutantComparison, name: string): Promise<EditedCode> {
   const [before, after] = [await old.mutantsOfProperty(name), await now.mutantsOfProperty(name)];
   const kept = new Set(before.map((at) => partners.get(at)));
   const isCondition = (at: number): boolean =>
@@ -141,7 +141,7 @@ async function untestedCode(
 
 async function isNoticed(
   spec: MutableSpec,
-  failure: Failure,
+  failure: FailureName,
   caught: readonly Caught[],
   inProperties: number,
 ): Promise<boolean> {

@@ -1,7 +1,7 @@
 /** Finds the mistakes of the old version for which no quick search of the new version finds a failure. */
 import type { ModelWitness } from "./catalogue.ts";
-import { type Comparison, hasSteps, type PairedMistake } from "./comparison.ts";
-import { type Failure, isSameFailure } from "./witness.ts";
+import { hasSteps, type MutantComparison, type PairedMistake } from "./comparison.ts";
+import { type FailureName, isSameFailure } from "./witness.ts";
 
 /** At most this many mistakes get a search that may not end, if their witnesses fail no longer. */
 const OPEN_SEARCHES_MAX = 30;
@@ -10,22 +10,25 @@ const OPEN_SEARCHES_MAX = 30;
 const HANDFUL = 5;
 
 /** Sorts the mistakes of one comparison. Those in neither public list are undecided. */
-export class Escapes {
+export class EscapedMistakes {
   readonly caught: PairedMistake[] = [];
   /** The mutants that have no effect any more. */
   readonly inert: PairedMistake[] = [];
-  readonly #comparison: Comparison;
+  readonly #comparison: MutantComparison;
   /** The mistakes whose witnesses fail no longer. The shortest come first, because a search finds their failures soonest. */
   readonly #open: PairedMistake[] = [];
 
-  static async afterReplays(comparison: Comparison, mistakes: readonly PairedMistake[]): Promise<Escapes> {
-    const escapes = new Escapes(comparison);
+  static async afterReplays(
+    comparison: MutantComparison,
+    mistakes: readonly PairedMistake[],
+  ): Promise<EscapedMistakes> {
+    const escapes = new EscapedMistakes(comparison);
     for (const mistake of mistakes.toSorted((a, b) => lengthOf(shortestOf(a)) - lengthOf(shortestOf(b))))
       ((await failsAsBefore(comparison, mistake)) ? escapes.caught : escapes.#open).push(mistake);
     return escapes;
   }
 
-  private constructor(comparison: Comparison) {
+  private constructor(comparison: MutantComparison) {
     this.#comparison = comparison;
   }
 
@@ -50,12 +53,12 @@ export class Escapes {
   }
 }
 
-async function isLarge({ now }: Comparison, found: ModelWitness | null): Promise<boolean> {
+async function isLarge({ now }: MutantComparison, found: ModelWitness | null): Promise<boolean> {
   return found === null || (await now.sizeOf(found.model)) === null;
 }
 
 async function failsAsBefore(
-  comparison: Comparison,
+  comparison: MutantComparison,
   { partner, witnesses }: PairedMistake,
 ): Promise<boolean> {
   for (const witness of witnesses.filter(hasSteps))
@@ -76,11 +79,11 @@ function lengthOf({ steps }: ModelWitness): number {
  * as when an action no longer records the history that only this property reads.
  */
 export async function mistakeOfEmptied(
-  comparison: Comparison,
+  comparison: MutantComparison,
   mistakes: readonly PairedMistake[],
   name: string,
 ): Promise<PairedMistake | null> {
-  const failure: Failure = { kind: "property", name };
+  const failure: FailureName = { kind: "property", name };
   const wanted = comparison.failureNow(failure);
   const caught = mistakes
     .flatMap((mistake) => mistake.witnesses.map((witness) => ({ mistake, witness })))

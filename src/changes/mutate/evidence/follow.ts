@@ -8,14 +8,14 @@ import { avalanche } from "../../../engine/parts/words.ts";
 import type { AttemptedStep, Violation } from "../../../engine/step/trace.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
 import type { ModelSystem } from "../../../walks/model-system.ts";
-import { lastState, type Move, type Path } from "../../../walks/system.ts";
+import { type ActionInstance, lastState, type WalkTrace } from "../../../walks/system.ts";
 import { failureOf } from "./probed-model.ts";
 import { isWanted, type TakenSteps, type Wanted, type WitnessStep } from "./witness.ts";
 
 /** Several messages or outcomes may match a step. At most this many paths continue. */
 const PATHS_MAX = 200;
 
-export function stepsOfPath({ steps }: Path<Ids>): WitnessStep[] {
+export function stepsOfPath({ steps }: WalkTrace<Ids>): WitnessStep[] {
   return steps.map(({ offer: { move, content } }) => ({
     action: move.words[0],
     words: move.words.slice(1),
@@ -33,7 +33,7 @@ export function stepsOfTrace({ trace, failedStep }: Violation): WitnessStep[] {
 
 export function follow(system: ModelSystem, wanted: Wanted, steps: readonly WitnessStep[]): TakenSteps {
   const named = new Set(steps.map(({ action }) => action));
-  let paths = system.startFailures.map((failure, start): Path<Ids> => ({ start, steps: [], failure }));
+  let paths = system.startFailures.map((failure, start): WalkTrace<Ids> => ({ start, steps: [], failure }));
   let isWhole = true;
   let hash = 0;
   for (let at = 0; ; at++) {
@@ -56,28 +56,32 @@ function withState(hash: number, { engine: { parts } }: ModelSystem, state: Ids)
   return state.reduce((all, part, slot) => avalanche(all + parts.hashOfPart(slot, part)), hash);
 }
 
-function withEndChecked(system: ModelSystem, path: Path<Ids>): Path<Ids> {
+function withEndChecked(system: ModelSystem, path: WalkTrace<Ids>): WalkTrace<Ids> {
   return { ...path, failure: path.failure ?? system.checkEnd(lastState(system, path)) };
 }
 
 /** If the step's action is gone, any action that the witness does not name may be the same under another name. */
-function movesFor({ moves, nodes }: ModelSystem, step: WitnessStep, named: ReadonlySet<string>): Move[] {
+function movesFor(
+  { moves, nodes }: ModelSystem,
+  step: WitnessStep,
+  named: ReadonlySet<string>,
+): ActionInstance[] {
   const own = moves.filter(({ words }) => words[0] === step.action);
   const candidates = own.length > 0 ? own : moves.filter(({ words }) => !named.has(words[0]));
   const exact = candidates.filter(({ words }) => words.slice(1).join() === step.words.join());
   const idsIn = (words: readonly string[]): string[] => words.filter((word) => nodes.includes(word));
   const wanted = idsIn(step.words);
-  const hasSameIds = ({ words }: Move): boolean =>
+  const hasSameIds = ({ words }: ActionInstance): boolean =>
     idsIn(words).every((id, at) => at >= wanted.length || id === wanted[at]);
   return exact.length > 0 ? exact : candidates.filter(hasSameIds);
 }
 
 function continuations(
   system: ModelSystem,
-  path: Path<Ids>,
-  moves: readonly Move[],
+  path: WalkTrace<Ids>,
+  moves: readonly ActionInstance[],
   { content }: WitnessStep,
-): Path<Ids>[] {
+): WalkTrace<Ids>[] {
   const state = lastState(system, path);
   system.makeRoom();
   const offers = moves.flatMap((move) => system.offersOf(state, move));

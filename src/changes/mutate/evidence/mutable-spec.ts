@@ -8,9 +8,9 @@ import type { CheckedOptions } from "../../../check/options/options.ts";
 import type { Violation } from "../../../engine/step/trace.ts";
 import { type Mutants, type PlacedMutant, readMutants } from "../read-mutants.ts";
 import { EXECUTED } from "../switched-source.ts";
-import type { Limit, ModelSize, MutatedModel, Usage } from "./probe-thread.ts";
+import type { Limit, ModelSize, MutantCoverage, MutatedModel } from "./probe-thread.ts";
 import type { ModelSettings } from "./probed-model.ts";
-import type { Sought, TakenSteps, Wanted, WitnessStep } from "./witness.ts";
+import type { QuickSearchResult, TakenSteps, Wanted, WitnessStep } from "./witness.ts";
 
 /** A model with at most this many states is small: a mutant can get an ordinary search. */
 const SMALL_STATES_MAX = 20_000;
@@ -40,7 +40,7 @@ export class MutableSpec {
   readonly #read: Mutants;
   readonly #sizes = new Map<number, Promise<ModelSize | null>>();
   #started: { readonly thread: Thread; readonly models: Promise<(ModelSettings | null)[]> } | null = null;
-  #usage: Promise<Usage> | null = null;
+  #usage: Promise<MutantCoverage> | null = null;
 
   static async open(setting: VersionSetting): Promise<MutableSpec> {
     const read = (): Promise<Mutants> => readMutants(setting.path);
@@ -89,14 +89,14 @@ export class MutableSpec {
   }
 
   /** Searches all states of a small model. In a large one, it takes a few runs, with `effort` times the least work. */
-  async seek(probe: MutatedModel, wanted: Wanted, effort = 1): Promise<Sought> {
+  async seek(probe: MutatedModel, wanted: Wanted, effort = 1): Promise<QuickSearchResult> {
     const size = await this.sizeOf(probe.model);
     if (size === null) return this.sample(probe, wanted, effort);
     return this.#sought(probe, wanted, { statesMax: GROWTH.factor * size.stateCount + GROWTH.added });
   }
 
   /** Takes a few runs, whatever the size of the model is. */
-  sample(probe: MutatedModel, wanted: Wanted, effort = 1): Promise<Sought> {
+  sample(probe: MutatedModel, wanted: Wanted, effort = 1): Promise<QuickSearchResult> {
     return this.#sought(probe, wanted, { stepsMax: effort * STEPS });
   }
 
@@ -118,14 +118,14 @@ export class MutableSpec {
     this.#read.bundle.dispose();
   }
 
-  async #sought(probe: MutatedModel, wanted: Wanted, limit: Limit): Promise<Sought> {
+  async #sought(probe: MutatedModel, wanted: Wanted, limit: Limit): Promise<QuickSearchResult> {
     const sought = await this.#ask((thread) => thread.call("seek", probe, wanted, limit));
     return sought ?? { witnesses: [], isComplete: false };
   }
 
   /** Runs the spec without a mutant in all models, to see which code it uses. */
-  #used(): Promise<Usage> {
-    const survey = async (): Promise<Usage> => {
+  #used(): Promise<MutantCoverage> {
+    const survey = async (): Promise<MutantCoverage> => {
       for (const model of await this.models())
         if ((await this.sizeOf(model)) === null) await this.sample({ model, inRules: null }, "all", 2);
       return (await this.#ask((thread) => thread.call("usage")))!;

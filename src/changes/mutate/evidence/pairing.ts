@@ -4,7 +4,7 @@
  */
 
 import { addTo } from "../../../base/maps.ts";
-import { type Token, tokensOf } from "../../../sanitizer/lint/syntax.ts";
+import { type JavaScriptToken, tokensOf } from "../../../sanitizer/lint/syntax.ts";
 import type { PlacedMutant } from "../read-mutants.ts";
 import { type FormerNames, stateName } from "./former-names.ts";
 
@@ -155,7 +155,7 @@ function outlineOf(code: string, { formerOf }: Vocabulary): string[] {
 }
 
 /** Whether a field is read from the result of the call whose parenthesis opens at `open`. */
-function closesReceiver(tokens: readonly Token[], open: number): boolean {
+function closesReceiver(tokens: readonly JavaScriptToken[], open: number): boolean {
   let depth = 0;
   const close = tokens.findIndex(({ label }, at) => {
     if (at >= open) depth += Number(label === "(") - Number(label === ")");

@@ -15,7 +15,7 @@ import { type ActiveMutants, MutantSwitches } from "../switches.ts";
 import { follow } from "./follow.ts";
 import { type ModelSettings, ProbedModel, settingsOf } from "./probed-model.ts";
 import { hasSeenAll, searchStates, soughtByStates, soughtBySteps } from "./quick-search.ts";
-import type { Sought, TakenSteps, Wanted, WitnessStep } from "./witness.ts";
+import type { QuickSearchResult, TakenSteps, Wanted, WitnessStep } from "./witness.ts";
 
 export interface SwitchedSpec {
   /** The spec's path as shown to the user. */
@@ -42,7 +42,7 @@ export interface ModelSize {
 /** A call of the spec takes about as long as this many memoized steps. */
 const STEPS_PER_CALL = 30;
 
-export interface Usage {
+export interface MutantCoverage {
   /** The EXECUTED flags of each mutant. */
   readonly executed: Uint8Array;
   /** By the name of a property: the mutants whose code it runs. */
@@ -76,11 +76,11 @@ export function measure(model: number, statesMax: number): ModelSize | null {
 }
 
 /** Says which code all probes so far have run. */
-export function usage(): Usage {
+export function usage(): MutantCoverage {
   return { executed: switches.executed, executedBy: switches.executedBy };
 }
 
-export function seek(probe: MutatedModel, wanted: Wanted, limit: Limit): Sought | null {
+export function seek(probe: MutatedModel, wanted: Wanted, limit: Limit): QuickSearchResult | null {
   return probing(probe, (probed) =>
     "statesMax" in limit
       ? soughtByStates(probed, wanted, limit.statesMax)

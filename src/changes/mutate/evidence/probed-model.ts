@@ -7,7 +7,7 @@ import { evaluateAction } from "../../../engine/evaluation/evaluate-spec.ts";
 import { messagesFor } from "../../../engine/evaluation/instances.ts";
 import { readerOf } from "../../../engine/step/stepper.ts";
 import type { SharedMemory } from "../../../engine/store/memory.ts";
-import { type ParameterValues, startableWith } from "../../../search/bounds/declare.ts";
+import { type ParameterAssignment, startableWith } from "../../../search/bounds/declare.ts";
 import { reserve } from "../../../search/reserve.ts";
 import { memoryNeeds, wipeMemory } from "../../../search/worker.ts";
 import type { Spec } from "../../../spec/define-spec.ts";
@@ -18,8 +18,8 @@ import type { Model } from "../../../spec/model/model.ts";
 import { filterOf } from "../../../spec/selection.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
 import { DEADLOCK, keepMessages, ModelSystem } from "../../../walks/model-system.ts";
-import type { Path } from "../../../walks/system.ts";
-import type { Failure, Wanted } from "./witness.ts";
+import type { WalkTrace } from "../../../walks/system.ts";
+import type { FailureName, Wanted } from "./witness.ts";
 
 /** These values replace "any". */
 const FINITE = { fault: 1, bound: 3 } as const;
@@ -27,7 +27,7 @@ const FINITE = { fault: 1, bound: 3 } as const;
 const MEMORY_BYTES = 2 ** 28;
 
 export interface ModelSettings {
-  readonly parameters: ParameterValues;
+  readonly parameters: ParameterAssignment;
   /** The properties that the check decides in a way that a search of this model can repeat. */
   readonly properties: readonly string[];
   readonly deadlock: boolean;
@@ -65,7 +65,7 @@ function isFault(spec: Spec, name: string): boolean {
   return declared?.type !== "integer" || declared.fault;
 }
 
-function finiteValues(spec: Spec, given: ParameterValues): ParameterValues {
+function finiteValues(spec: Spec, given: ParameterAssignment): ParameterAssignment {
   const finite = (name: string): number => {
     const declared = spec.parameters[name];
     const wanted = isFault(spec, name) ? FINITE.fault : FINITE.bound;
@@ -113,7 +113,10 @@ export class ProbedModel {
 }
 
 /** Returns the failure of a path; null if an action has only crashed, which shows nothing about the checks. */
-export function failureOf(system: ModelSystem, { start, steps, failure }: Path<Ids>): Failure | null {
+export function failureOf(
+  system: ModelSystem,
+  { start, steps, failure }: WalkTrace<Ids>,
+): FailureName | null {
   const last = steps.at(-1);
   if (failure === null) return null;
   if (last?.threw !== true) return { kind: failure === DEADLOCK ? "deadlock" : "property", name: failure };

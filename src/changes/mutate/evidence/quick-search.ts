@@ -6,7 +6,7 @@
 import type { Violation } from "../../../engine/step/trace.ts";
 import { stopTraits } from "../../../engine/stop.ts";
 import { planFor } from "../../../search/plan/plan.ts";
-import { type Searched, searchHere } from "../../../search/search-here.ts";
+import { type InThreadResult, searchHere } from "../../../search/search-here.ts";
 import { DelaySearch } from "../../../walks/delays/delay-search.ts";
 import { pathOf } from "../../../walks/lowering/similar-paths.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
@@ -14,10 +14,16 @@ import type { ModelSystem } from "../../../walks/model-system.ts";
 import { takePacedWalk } from "../../../walks/paced/paced-walk.ts";
 import { Random } from "../../../walks/random.ts";
 import { Shrinker } from "../../../walks/shrink.ts";
-import type { Path } from "../../../walks/system.ts";
+import type { WalkTrace } from "../../../walks/system.ts";
 import { stepsOfPath, stepsOfTrace } from "./follow.ts";
 import { failureOf, type ProbedModel } from "./probed-model.ts";
-import { failureOfViolation, isWanted, type Sought, type Wanted, type Witness } from "./witness.ts";
+import {
+  failureOfViolation,
+  isWanted,
+  type QuickSearchResult,
+  type Wanted,
+  type Witness,
+} from "./witness.ts";
 
 const WALK_DEPTH = 200;
 const SHRINK_WORK_MAX = 3000;
@@ -30,7 +36,7 @@ const FILL_MAX = 0.45;
 
 const FEW_DELAYS = { hasCuts: false, hasLateArrivals: true } as const;
 
-export function searchStates(probed: ProbedModel, wanted: Wanted, statesMax: number): Searched {
+export function searchStates(probed: ProbedModel, wanted: Wanted, statesMax: number): InThreadResult {
   const { symmetry, depthMax } = probed.settings;
   return searchHere(() => probed.fresh(), {
     plan: planFor("levels", { symmetry }),
@@ -44,11 +50,11 @@ export function searchStates(probed: ProbedModel, wanted: Wanted, statesMax: num
   });
 }
 
-export function hasSeenAll({ stop, queued }: Searched): boolean {
+export function hasSeenAll({ stop, queued }: InThreadResult): boolean {
   return queued === 0 && stopTraits(stop).saw === "all";
 }
 
-export function soughtByStates(probed: ProbedModel, wanted: Wanted, statesMax: number): Sought {
+export function soughtByStates(probed: ProbedModel, wanted: Wanted, statesMax: number): QuickSearchResult {
   const searched = searchStates(probed, wanted, statesMax);
   const isComplete = hasSeenAll(searched);
   const goals = isComplete ? searched.properties.filter(({ verdict }) => verdict === "unreached") : [];
@@ -70,7 +76,7 @@ function witnessOf(probed: ProbedModel, violation: Violation): Witness | null {
 }
 
 /** A failure ends a run and may hide a later one, so each further failure gets a new search. */
-export function soughtBySteps(probed: ProbedModel, wanted: Wanted, stepsMax: number): Sought {
+export function soughtBySteps(probed: ProbedModel, wanted: Wanted, stepsMax: number): QuickSearchResult {
   const witnesses: Witness[] = [];
   const known: string[] = [];
   const depthMax = Math.min(probed.settings.depthMax ?? WALK_DEPTH, WALK_DEPTH);
@@ -87,7 +93,7 @@ export function soughtBySteps(probed: ProbedModel, wanted: Wanted, stepsMax: num
   return { witnesses, isComplete: false };
 }
 
-function failingPath(system: ModelSystem, stepsMax: number, depthMax: number): Path<Ids> | null {
+function failingPath(system: ModelSystem, stepsMax: number, depthMax: number): WalkTrace<Ids> | null {
   if (system.starts.length === 0) return null;
   const isFull = (): boolean => system.engine.parts.fill > FILL_MAX;
   const search = new DelaySearch(system, FEW_DELAYS, depthMax);

@@ -10,16 +10,16 @@ export interface WitnessStep {
   readonly content?: number;
 }
 
-export interface Failure {
+export interface FailureName {
   /** An "assertion" has the name of its action. A "property" may also be a goal that no state reaches. */
   readonly kind: "property" | "assertion" | "deadlock";
   readonly name: string;
 }
 
 /** Selects one failure, the first failure of any kind, or all failures. */
-export type Wanted = Failure | "first" | "all";
+export type Wanted = FailureName | "first" | "all";
 
-export interface Witness extends Failure {
+export interface Witness extends FailureName {
   /** Null if only a whole search shows the failure, as for a goal or a temporal property. */
   readonly steps: readonly WitnessStep[] | null;
   /** Set if the mutant only keeps the spec from a goal. */
@@ -27,7 +27,7 @@ export interface Witness extends Failure {
 }
 
 /** The result of a quick search. */
-export interface Sought {
+export interface QuickSearchResult {
   /** At most one for each failure. */
   readonly witnesses: readonly Witness[];
   /** Whether the search has seen all states, so that the model has no other failure. */
@@ -37,25 +37,25 @@ export interface Sought {
 /** The result of taking the steps of a witness. */
 export interface TakenSteps {
   /** Null if nothing fails. */
-  readonly failure: Failure | null;
+  readonly failure: FailureName | null;
   /** Whether each step up to the failure, or to the end, was possible. */
   readonly isWhole: boolean;
   /** A hash of all states on the way. */
   readonly hash: number;
 }
 
-export function isSameFailure(one: Failure, other: Failure): boolean {
+export function isSameFailure(one: FailureName, other: FailureName): boolean {
   return one.kind === other.kind && one.name === other.name;
 }
 
 /** The action of an assertion may have another name in another version. */
-export function isWanted(wanted: Wanted, failure: Failure): boolean {
+export function isWanted(wanted: Wanted, failure: FailureName): boolean {
   if (typeof wanted === "string") return true;
   return wanted.kind === "assertion" ? failure.kind === "assertion" : isSameFailure(wanted, failure);
 }
 
 /** Returns null if an action has only crashed, which shows nothing about the checks. */
-export function failureOfViolation({ kind, property: name }: Violation): Failure | null {
+export function failureOfViolation({ kind, property: name }: Violation): FailureName | null {
   if (kind === "action-error") return null;
   return { kind: kind === "assertion" || kind === "deadlock" ? kind : "property", name };
 }

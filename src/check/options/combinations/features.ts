@@ -22,7 +22,7 @@ export const MODES = [
   "ci",
 ] as const;
 
-export type Mode = (typeof MODES)[number];
+export type RunMode = (typeof MODES)[number];
 
 /** The options of a check that select no mode. check/options/option-table.ts accepts no name that is missing here. */
 export type Option =
@@ -86,13 +86,13 @@ export const MODEL_KINDS = {
 
 export type ModelKind = keyof typeof MODEL_KINDS;
 
-export type Feature = Mode | Option | ModelKind;
+export type Feature = RunMode | Option | ModelKind;
 
 /** The source of the options: command line or program. Messages name an option by its flag or field accordingly. */
 export type Caller = "command" | "program";
 
 /** How a run uses a feature. */
-export interface Usage {
+export interface FeatureUsage {
   /** The words that name the feature in a message, such as `--no-audit`, `skipIdle` or `VIEW V`. */
   readonly label: string;
   /** The value of an option. */
@@ -102,13 +102,13 @@ export interface Usage {
 }
 
 /** The features of a run, as far as they are known. */
-export type Features = { readonly [Name in Feature]?: Usage | undefined };
+export type Features = { readonly [Name in Feature]?: FeatureUsage | undefined };
 
-type Before<Last extends Mode, List> = List extends readonly [infer First, ...infer Rest]
+type Before<Last extends RunMode, List> = List extends readonly [infer First, ...infer Rest]
   ? First extends Last
     ? never
     : First | Before<Last, Rest>
   : never;
 
 /** The features for which the row of a mode must have a cell. */
-export type ColumnOf<Row extends Mode> = Exclude<Before<Row, typeof MODES>, "check"> | Option | ModelKind;
+export type ColumnOf<Row extends RunMode> = Exclude<Before<Row, typeof MODES>, "check"> | Option | ModelKind;

@@ -2,9 +2,9 @@
 import { isTemporal } from "../../../spec/model/definitions.ts";
 import { appliedView, type FrontEnd } from "../../../spec/model/front-end.ts";
 import type { Model } from "../../../spec/model/model.ts";
-import type { Use } from "../../../spec/model/ordered.ts";
+import type { OperatorUse } from "../../../spec/model/ordered.ts";
 import type { PropertySelection } from "../../../spec/selection.ts";
-import type { Features, Usage } from "./features.ts";
+import type { Features, FeatureUsage } from "./features.ts";
 
 /** The options that decide which parts of a model a search uses. */
 interface Selection {
@@ -42,6 +42,6 @@ function tlaFeatures(frontEnd: FrontEnd, trustsView: boolean, specName: string):
   };
 }
 
-function usageOf({ name, location }: Use): Usage {
+function usageOf({ name, location }: OperatorUse): FeatureUsage {
   return { label: name, value: name, location };
 }

@@ -2,16 +2,16 @@
 
 import { EXIT, UserError, wrongOption } from "../../../base/errors.ts";
 import { UnsupportedError } from "../../../spec/errors.ts";
-import { onlyIf, type Pair, REFUSED_EARLIER, type Refusal, refusal } from "./cells.ts";
+import { type FeatureConflict, type Incompatibility, onlyIf, REFUSED_EARLIER, refusal } from "./cells.ts";
 import type { Features } from "./features.ts";
 
 /** Refuses with the exit code of a wrong option. */
-function wrong(message: (pair: Pair) => string): Refusal {
+function wrong(message: (pair: FeatureConflict) => string): Incompatibility {
   return refusal((pair) => wrongOption(message(pair)));
 }
 
 /** Refuses a construct of the spec, and points to it. */
-function unsupported(message: (pair: Pair) => string): Refusal {
+function unsupported(message: (pair: FeatureConflict) => string): Incompatibility {
   return refusal((pair) => new UnsupportedError(message(pair), pair.usage.location ?? null));
 }
 
@@ -251,7 +251,7 @@ export const nothingForSpark = wrong(
     "the spec defines no behaviour (no SPECIFICATION or NEXT), so Spark has nothing to search; use dscheck check",
 );
 
-function notOnSpark(reason: string): Refusal {
+function notOnSpark(reason: string): Incompatibility {
   return unsupported(
     ({ other }) => `${other} is not supported on Spark, because ${reason}; remove it, or use dscheck check`,
   );

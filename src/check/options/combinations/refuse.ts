@@ -1,6 +1,6 @@
 /** Applies the table. A run learns its features in stages, and each stage refuses the pairs that it knows. */
-import type { Cell, Remedy } from "./cells.ts";
-import { type Caller, type Feature, type Features, MODES, type Mode } from "./features.ts";
+import type { Compatibility, Remedy } from "./cells.ts";
+import { type Caller, type Feature, type Features, MODES, type RunMode } from "./features.ts";
 import { CONFLICTS, TABLE } from "./table.ts";
 
 const FLAGS: Readonly<Record<Remedy, string>> = {
@@ -17,7 +17,7 @@ export function refuseCombinations(features: Features, caller: Caller): void {
 }
 
 /** Throws the first refusal in the row of one mode. Does nothing unless `features` has that mode. */
-export function refuseInMode(mode: Mode, features: Features, caller: Caller = "command"): void {
+export function refuseInMode(mode: RunMode, features: Features, caller: Caller = "command"): void {
   for (const [other, cell] of Object.entries(TABLE[mode]))
     refusePair([mode, other as Feature, cell], features, caller);
 }
@@ -28,7 +28,7 @@ export function refuseConflicts(features: Features, caller: Caller = "command"):
 }
 
 function refusePair(
-  [first, second, cell]: readonly [Feature, Feature, Cell],
+  [first, second, cell]: readonly [Feature, Feature, Compatibility],
   features: Features,
   caller: Caller,
 ): void {
@@ -40,13 +40,13 @@ function refusePair(
 }
 
 /** Returns the cell of a mode and another feature; undefined if they form no pair. Of two modes, the later has the cell. */
-export function cellOf(mode: Mode, feature: Feature): Cell | undefined {
+export function cellOf(mode: RunMode, feature: Feature): Compatibility | undefined {
   const other = MODES.find((name) => name === feature);
   return TABLE[mode][feature] ?? (other && TABLE[other][mode]);
 }
 
 /** Returns whether a mode accepts another feature, at least with some values. */
-export function accepts(mode: Mode, feature: Feature): boolean {
+export function accepts(mode: RunMode, feature: Feature): boolean {
   const cell = cellOf(mode, feature);
   return cell !== undefined && (cell.works || cell.when !== undefined);
 }

@@ -8,14 +8,14 @@
  */
 import {
   all,
-  type Cell,
+  type Compatibility,
   type ConditionalRefusal,
-  type Refusal,
+  type Incompatibility,
   type Works,
   works,
   worksWithLimit,
 } from "./cells.ts";
-import type { ColumnOf, Feature, Mode, Option } from "./features.ts";
+import type { ColumnOf, Feature, Option, RunMode } from "./features.ts";
 import * as why from "./reasons.ts";
 
 /** The options that select properties. */
@@ -333,9 +333,9 @@ const ci = {
   ...works("scriptFiles", "driver", "temporal"),
 } satisfies Row<"ci">;
 
-type Row<Name extends Mode> = Readonly<Record<ColumnOf<Name>, Cell>>;
+type Row<Name extends RunMode> = Readonly<Record<ColumnOf<Name>, Compatibility>>;
 
-export const TABLE: Readonly<Record<Mode, { readonly [Name in Feature]?: Cell }>> = {
+export const TABLE: Readonly<Record<RunMode, { readonly [Name in Feature]?: Compatibility }>> = {
   check,
   checkpoint,
   disk,
@@ -353,7 +353,7 @@ export const TABLE: Readonly<Record<Mode, { readonly [Name in Feature]?: Cell }>
 };
 
 /** The pairs without a mode that do not combine. */
-export const CONFLICTS: readonly (readonly [Feature, Feature, Refusal])[] = [
+export const CONFLICTS: readonly (readonly [Feature, Feature, Incompatibility])[] = [
   ["trustSymmetry", "symmetry", why.noSymmetryToTrust],
   ["trustSymmetry", "audit", why.trustTurnsAuditOff],
   ["properties", "skipProperties", why.listIsComplete],
@@ -375,4 +375,4 @@ export const CONFLICTS: readonly (readonly [Feature, Feature, Refusal])[] = [
 /** The options that a check in dscheck.config.ts has as fields: those that work there, at least with some values. */
 export type ConfigOption = {
   [Name in keyof typeof ci]: (typeof ci)[Name] extends Works | ConditionalRefusal ? Name : never;
-}[keyof typeof ci & (Option | Mode)];
+}[keyof typeof ci & (Option | RunMode)];

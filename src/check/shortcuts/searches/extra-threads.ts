@@ -2,7 +2,7 @@
 import { randomUUID } from "node:crypto";
 import { BroadcastChannel } from "node:worker_threads";
 import type { LimitedResult, SearchTask } from "./limited-search.ts";
-import { type Answer, type Offer, STATUS, take } from "./offer.ts";
+import { type AnticipatedSearch, type ShortcutSearchReply, STATUS, take } from "./offer.ts";
 
 /** A new thread needs about this long to load. At most one starts in each such period, so a short test starts none. */
 const PERIOD_MS = 300;
@@ -23,7 +23,7 @@ export class ExtraThreads {
   readonly #countMax: () => number;
   readonly #all: ExtraThread[] = [];
   readonly #idle: ExtraThread[] = [];
-  readonly #offers: Offer[] = [];
+  readonly #offers: AnticipatedSearch[] = [];
   #timer: NodeJS.Timeout | undefined;
   #hasEnded = false;
 
@@ -33,7 +33,7 @@ export class ExtraThreads {
     this.#countMax = countMax;
     this.#channel.onmessage = (event) => {
       if (this.#hasEnded) return;
-      this.#offers.push(...(event as { data: Offer[] }).data);
+      this.#offers.push(...(event as { data: AnticipatedSearch[] }).data);
       for (const thread of this.#idle.splice(0)) void this.#work(thread);
       this.#timer ??= setInterval(() => this.#startIfUseful(), PERIOD_MS);
     };
@@ -62,7 +62,7 @@ export class ExtraThreads {
       // An error matters only if the test needs this search. The testing thread then repeats it, and reports the error.
       const result = await thread.search(offer.task).catch(() => null);
       if (this.#hasEnded) return;
-      this.#channel.postMessage({ task: offer.task, result } satisfies Answer);
+      this.#channel.postMessage({ task: offer.task, result } satisfies ShortcutSearchReply);
       // Pairs with the wait in shared-searches.ts, which then finds the message.
       Atomics.store(offer.status, 0, STATUS.answered);
       Atomics.notify(offer.status, 0);

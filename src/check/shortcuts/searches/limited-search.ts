@@ -3,17 +3,22 @@
 import type { Violation } from "../../../engine/step/trace.ts";
 import { STOP, stopTraits } from "../../../engine/stop.ts";
 import { FOR_MESSAGES } from "../../../search/attempt/in-thread.ts";
-import type { ParameterValues } from "../../../search/bounds/declare.ts";
+import type { ParameterAssignment } from "../../../search/bounds/declare.ts";
 import type { SearchOptions } from "../../../search/options.ts";
 import { planFor } from "../../../search/plan/plan.ts";
-import { type AttemptSetup, type Chosen, type Searched, searchHere } from "../../../search/search-here.ts";
+import {
+  type AttemptSetup,
+  type Chosen,
+  type InThreadResult,
+  searchHere,
+} from "../../../search/search-here.ts";
 import type { Spec } from "../../../spec/define-spec.ts";
 import { isTemporal } from "../../../spec/model/definitions.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import { makeRoomForSearch, SEARCH_BYTES_MAX } from "./test-memory.ts";
 
 /** The settings and the results of the check whose shortcuts are tested. */
-export interface Claim extends Pick<SearchOptions, "properties" | "deadlock" | "memoryBytesMax"> {
+export interface ClaimedResult extends Pick<SearchOptions, "properties" | "deadlock" | "memoryBytesMax"> {
   readonly symmetry: boolean;
   readonly checksTemporal: boolean;
   /** Set if only a contradiction within this many steps matters. */
@@ -25,7 +30,7 @@ export interface Claim extends Pick<SearchOptions, "properties" | "deadlock" | "
 }
 
 /** A violation or a reached goal that contradicts the claim. */
-export interface Contradiction {
+export interface ClaimRefutation {
   readonly text: string;
   readonly steps: number;
 }
@@ -40,7 +45,7 @@ export interface LimitedResult {
   readonly hasAllLevels?: true;
   /** Set if the search stopped before its limit on states. */
   readonly lacksMemory?: true;
-  readonly contradiction: Contradiction | null;
+  readonly contradiction: ClaimRefutation | null;
   /** The temporal properties that the bounds of a complete search leave undecided. */
   readonly undecided: readonly string[];
 }
@@ -53,8 +58,8 @@ export interface SampleSize {
 
 /** Everything that decides the result of one search of a spec. Any thread can run it. */
 export interface SearchTask {
-  readonly parameters: ParameterValues;
-  readonly claim: Claim;
+  readonly parameters: ParameterAssignment;
+  readonly claim: ClaimedResult;
   /** The limit for the first levels. With 0, only the sample is searched. */
   readonly levelStates: number;
   readonly sample: SampleSize;
@@ -72,19 +77,23 @@ export function runTask(spec: Spec, task: SearchTask): LimitedResult {
 }
 
 /** Searches the first levels. `declare` returns a new model. Throws if the spec breaks a rule. */
-export function searchLevels(declare: () => Model, claim: Claim, statesMax: number): LimitedResult {
+export function searchLevels(declare: () => Model, claim: ClaimedResult, statesMax: number): LimitedResult {
   return search(declare, claim, { statesMax });
 }
 
 /** Searches a sample of each level. It seldom contains a loop, and a temporal property would switch `m.ignore` off. */
-function searchSample(declare: () => Model, claim: Claim, { width, statesMax }: SampleSize): LimitedResult {
+function searchSample(
+  declare: () => Model,
+  claim: ClaimedResult,
+  { width, statesMax }: SampleSize,
+): LimitedResult {
   const task = { name: "sample", width, seed: 1 } as const;
   return search(declare, { ...claim, checksTemporal: false }, { task, statesMax });
 }
 
 function search(
   declare: () => Model,
-  claim: Claim,
+  claim: ClaimedResult,
   limits: Pick<Chosen, "task" | "statesMax">,
 ): LimitedResult {
   const model = declare();
@@ -111,8 +120,8 @@ function search(
 }
 
 function resultOf(
-  { violations, reached, properties, distinct, depth, stop }: Searched,
-  claim: Claim,
+  { violations, reached, properties, distinct, depth, stop }: InThreadResult,
+  claim: ClaimedResult,
 ): LimitedResult {
   const isNew = ({ kind, property }: Violation): boolean =>
     !claim.violations.some((known) => known.kind === kind && known.property === property);

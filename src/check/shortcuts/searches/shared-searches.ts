@@ -4,11 +4,11 @@
  */
 import { BroadcastChannel, type MessagePort, receiveMessageOnPort } from "node:worker_threads";
 import type { LimitedResult, SearchTask } from "./limited-search.ts";
-import { type Answer, type Offer, STATUS, take } from "./offer.ts";
+import { type AnticipatedSearch, type ShortcutSearchReply, STATUS, take } from "./offer.ts";
 
 export class SharedSearches {
   readonly #channel: BroadcastChannel;
-  readonly #offers = new Map<string, Offer>();
+  readonly #offers = new Map<string, AnticipatedSearch>();
   readonly #results = new Map<string, LimitedResult | null>();
 
   constructor(channelName: string) {
@@ -32,7 +32,9 @@ export class SharedSearches {
     Atomics.wait(offer.status, 0, STATUS.taken);
     while (!this.#results.has(key)) {
       // Node.js accepts a BroadcastChannel here, although its types do not.
-      const answer: Answer = receiveMessageOnPort(this.#channel as unknown as MessagePort)!.message;
+      const answer: ShortcutSearchReply = receiveMessageOnPort(
+        this.#channel as unknown as MessagePort,
+      )!.message;
       this.#results.set(JSON.stringify(answer.task), answer.result);
     }
     return this.#results.get(key) ?? null;

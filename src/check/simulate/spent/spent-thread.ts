@@ -2,7 +2,7 @@
 
 import { specScope } from "../../../base/spec-scope.ts";
 import type { Violation } from "../../../engine/step/trace.ts";
-import type { ParameterValues, SizedModel } from "../../../search/bounds/declare.ts";
+import type { ParameterAssignment, SizedModel } from "../../../search/bounds/declare.ts";
 import type { Needed } from "../../../search/methods/simulation-result.ts";
 import type { SearchOptions } from "../../../search/options.ts";
 import type { Spec } from "../../../spec/define-spec.ts";
@@ -20,18 +20,18 @@ import { lowestForViolation } from "./lowest-for-violation.ts";
 export interface NeededRequest extends Traces {
   readonly file: string;
   readonly bundle: BundleFile;
-  readonly parameters: ParameterValues;
+  readonly parameters: ParameterAssignment;
   readonly options: SearchOptions;
   readonly seed: number;
   readonly walkSteps: number;
   /** Whether the traces need messages that `m.ignore` drops. A search for lower parameters drops them. */
   readonly keepsIgnored: boolean;
   /** Null without `--vary`. */
-  readonly origin: Origin | null;
+  readonly origin: UnvariedOptions | null;
 }
 
 /** The parameters that the user has given, before `--vary` changed them. */
-export type Origin = Pick<CheckedOptions, "parameters" | "caller" | "given" | "varied">;
+export type UnvariedOptions = Pick<CheckedOptions, "parameters" | "caller" | "given" | "varied">;
 
 /** The answers of `lowerParameters`. */
 const later = specScope.variable<Iterator<Needed>>([].values());
@@ -115,7 +115,7 @@ function valuesOf(
   const differs = (name: string): boolean => lowest.parameters[name] !== ofTrace.parameters[name];
   const others = Object.keys(lowest.parameters).filter((name) => differs(name) && !limiting.includes(name));
   const names = [...others, ...limiting];
-  const picked = ({ parameters }: SizedModel, chosen: readonly string[]): ParameterValues =>
+  const picked = ({ parameters }: SizedModel, chosen: readonly string[]): ParameterAssignment =>
     Object.fromEntries(chosen.map((name) => [name, parameters[name]]));
   return {
     parameters: picked(lowest, names),

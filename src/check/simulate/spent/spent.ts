@@ -16,7 +16,7 @@ import { commandFor } from "../../options/check-words.ts";
 import type { CheckedOptions } from "../../options/options.ts";
 import { withParameters } from "../findings.ts";
 import type { SimulationHooks } from "../state.ts";
-import type { NeededRequest, Origin } from "./spent-thread.ts";
+import type { NeededRequest, UnvariedOptions } from "./spent-thread.ts";
 
 /** One call of the thread takes seconds. The limit ends a spec that never returns for other parameters. */
 const CALL_SECONDS_MAX = 60;
@@ -69,7 +69,13 @@ export async function withExhaustiveSearch(
   return { ...result, simulation: { ...simulation, exhaustive: { ...needed, command } } };
 }
 
-function originOf({ varies, parameters, caller, varied, given: { seed } }: CheckedOptions): Origin | null {
+function originOf({
+  varies,
+  parameters,
+  caller,
+  varied,
+  given: { seed },
+}: CheckedOptions): UnvariedOptions | null {
   if (!varies) return null;
   return {
     parameters,

@@ -13,7 +13,7 @@ import { closeSync, readFileSync, statSync, writeSync } from "node:fs";
 import { orElse, wrongOption } from "../../../base/errors.ts";
 import { refusalOf } from "../../../base/files/outputs.ts";
 import { removeIfEmpty, type Store } from "../../../base/files/store.ts";
-import { type Holder, isGone, thisProcess } from "../../../base/os/lock-holder.ts";
+import { isGone, type LockHolder, thisProcess } from "../../../base/os/lock-holder.ts";
 import { checkpointStore, LOCK, newTemporaryName } from "../../../search/checkpoint/file-names.ts";
 
 const RENEWED_MS = 5_000;
@@ -85,15 +85,15 @@ function breakStaleLock(store: Store): void {
   store.remove(removed);
 }
 
-function whoHolds(holder: Holder | null, isUnsure: boolean, path: string): string {
+function whoHolds(holder: LockHolder | null, isUnsure: boolean, path: string): string {
   const process = holder === null ? "another process" : `process ${holder.pid}`;
   if (!isUnsure) return `${process}, which is running a search; wait until that process ends`;
   const where = holder === null ? "" : ` on ${holder.host}`;
   return `${process}${where}; wait until that process ends. If it has already ended, remove ${path}`;
 }
 
-function holderIn(text: string): Holder | null {
-  const holder = orElse(() => JSON.parse(text) as Holder, null);
+function holderIn(text: string): LockHolder | null {
+  const holder = orElse(() => JSON.parse(text) as LockHolder, null);
   return typeof holder?.pid === "number" ? holder : null;
 }
 

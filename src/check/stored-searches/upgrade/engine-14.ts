@@ -1,6 +1,6 @@
 /** The corrections of engine 14. Each looks for its construct in the stored model and in the spec's code. */
 import { keyName, type ParsedModule, propertyName } from "../../../sanitizer/lint/parsed-module.ts";
-import { isFunction, type Node, type NodeOf } from "../../../sanitizer/lint/syntax.ts";
+import { isFunction, type NodeOf, type SyntaxNode } from "../../../sanitizer/lint/syntax.ts";
 import type { Correction, Evidence } from "./evidence.ts";
 import { mayCompareIdSets } from "./id-set-flow.ts";
 
@@ -62,7 +62,7 @@ function restartsClients(evidence: Evidence): boolean {
 }
 
 function startsAfterArranging({ module }: Evidence): boolean {
-  const mayArrange = (make: Node): boolean => !isFunction(make) || make.params.length > 1;
+  const mayArrange = (make: SyntaxNode): boolean => !isFunction(make) || make.params.length > 1;
   const makers = callsOf(module, /^initial$/).flatMap((call) => call.arguments);
   return calls(module, /^startAfter$/) && makers.some(mayArrange);
 }
@@ -127,7 +127,7 @@ function mayBeNodeFault(kind: string | null): boolean {
   return kind === null || NODE_FAULTS.includes(kind);
 }
 
-function literalOf(node: Node): string | null {
+function literalOf(node: SyntaxNode): string | null {
   return keyName(node, true);
 }
 

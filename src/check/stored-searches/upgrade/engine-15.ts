@@ -3,7 +3,7 @@
  * The loaded model reveals the forms that the code does not show; see search/checkpoint/corrected.ts.
  */
 import { keyName, type ParsedModule } from "../../../sanitizer/lint/parsed-module.ts";
-import { isFunction, type Node } from "../../../sanitizer/lint/syntax.ts";
+import { isFunction, type SyntaxNode } from "../../../sanitizer/lint/syntax.ts";
 import type { Correction } from "./evidence.ts";
 import { mayCompareIdSets } from "./id-set-flow.ts";
 
@@ -39,7 +39,7 @@ export const OF_ENGINE_15: readonly Correction[] = [
 ];
 
 /** Returns the nodes of the user's files, and of the packaged variants that reproduce published bugs. */
-function variantNodes(module: ParsedModule): Node[] {
+function variantNodes(module: ParsedModule): SyntaxNode[] {
   return module.nodes.filter((node) => module.isOwn(node) || module.fileOf(node)?.name.includes("/reports/"));
 }
 
@@ -62,13 +62,13 @@ export function hasDefault(module: ParsedModule): boolean {
 }
 
 /** Returns whether a function has a name, and every use of that name is a call. */
-function isOnlyCalled(module: ParsedModule, declared: Node): boolean {
+function isOnlyCalled(module: ParsedModule, declared: SyntaxNode): boolean {
   const holder = declared.type === "FunctionDeclaration" ? declared : module.parentOf(declared);
   const isNamed = holder?.type === "FunctionDeclaration" || holder?.type === "VariableDeclarator";
   const variable = isNamed && holder.id?.type === "Identifier" ? module.variableOf(holder.id) : null;
   if (variable === null) return false;
   return variable.references.every(({ identifier, init }) => {
-    const user = module.parentOf(identifier as Node);
+    const user = module.parentOf(identifier as SyntaxNode);
     return init === true || (user?.type === "CallExpression" && user.callee === identifier);
   });
 }

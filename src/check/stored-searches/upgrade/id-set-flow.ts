@@ -7,7 +7,7 @@
  * name, and a function such as `Object.values`, may reach any field of its object.
  */
 import { keyName, type ParsedModule, propertyName } from "../../../sanitizer/lint/parsed-module.ts";
-import { isFunction, type Node, type NodeOf, PRIMITIVE } from "../../../sanitizer/lint/syntax.ts";
+import { isFunction, type NodeOf, PRIMITIVE, type SyntaxNode } from "../../../sanitizer/lint/syntax.ts";
 import { resultsOf } from "../../../spec/syntax-tree.ts";
 
 /** A set of ids, or a list of such sets. */
@@ -48,9 +48,9 @@ export function mayCompareIdSets(module: ParsedModule): boolean {
 /** Each method that follows a value returns whether the value may reach a comparison. */
 class IdSetFlow {
   readonly #module: ParsedModule;
-  readonly #followed = { set: new Set<Node>(), family: new Set<Node>() };
+  readonly #followed = { set: new Set<SyntaxNode>(), family: new Set<SyntaxNode>() };
   /** The objects that the user's code reads by computed names. The packaged specs read no set of ids in this way. */
-  readonly #readWithoutNames: readonly Node[];
+  readonly #readWithoutNames: readonly SyntaxNode[];
 
   constructor(module: ParsedModule) {
     this.#module = module;
@@ -59,7 +59,7 @@ class IdSetFlow {
       .flatMap((node) => readWithoutName(module, node) ?? []);
   }
 
-  follow(node: Node, kind: Kind): boolean {
+  follow(node: SyntaxNode, kind: Kind): boolean {
     if (this.#followed[kind].has(node) || this.#module.fileOf(node)?.name.endsWith(LATER_FILE)) return false;
     this.#followed[kind].add(node);
     if (node.type === "FunctionDeclaration") return this.#intoVariable(node.id!, kind);
@@ -96,7 +96,7 @@ class IdSetFlow {
     }
   }
 
-  #intoVariable(target: Node, kind: Kind): boolean {
+  #intoVariable(target: SyntaxNode, kind: Kind): boolean {
     if (target.type === "VariableDeclaration") return this.#intoVariable(target.declarations[0].id, kind);
     if (target.type === "AssignmentPattern") return this.#intoVariable(target.left, kind);
     if (target.type === "ArrayPattern" || target.type === "ObjectPattern") return kind === "family";
@@ -119,7 +119,7 @@ class IdSetFlow {
   }
 
   /** Follows `node` if it reads or destructures the field `name`. */
-  #fromField(node: Node, name: string, kind: Kind): boolean {
+  #fromField(node: SyntaxNode, name: string, kind: Kind): boolean {
     if (node.type !== "ObjectPattern") return propertyName(node) === name && this.follow(node, kind);
     return node.properties.some(
       (one) =>
@@ -138,16 +138,16 @@ class IdSetFlow {
     return call.arguments.some((callback) => this.#intoParameter(callback, 0, "set"));
   }
 
-  #intoCall(call: Call, argument: Node, kind: Kind): boolean {
+  #intoCall(call: Call, argument: SyntaxNode, kind: Kind): boolean {
     const { callee, arguments: given } = call;
     const name = propertyName(callee) ?? this.#module.importOf(callee)?.name ?? this.#module.textOf(callee);
     if (this.#marksArgument(callee)) return this.follow(call, kind);
     if (DECLARES.test(name) || (kind === "set" && TAKES_MEMBERS.test(name))) return false;
     if (given.some(({ type }) => type === "SpreadElement")) return true;
-    return this.#intoParameter(callee, (given as Node[]).indexOf(argument), kind);
+    return this.#intoParameter(callee, (given as SyntaxNode[]).indexOf(argument), kind);
   }
 
-  #intoParameter(callee: Node, position: number, kind: Kind): boolean {
+  #intoParameter(callee: SyntaxNode, position: number, kind: Kind): boolean {
     // `BUGS[name](nodes)` may call any function of the table.
     const table = callee.type === "MemberExpression" ? this.#module.declaredValueOf(callee.object) : null;
     if (table?.type === "ObjectExpression" && table.properties.length > 0)
@@ -160,7 +160,7 @@ class IdSetFlow {
   }
 
   /** Matches a function that only returns `Object.assign(argument, ...)`, with which the Raft modules mark each rule. */
-  #marksArgument(callee: Node): boolean {
+  #marksArgument(callee: SyntaxNode): boolean {
     const called = this.#module.declaredValueOf(callee);
     if (called === null || !isFunction(called) || called.params.length !== 1) return false;
     const reads = this.#module.readsOf(called.params[0]) ?? [];
@@ -172,7 +172,7 @@ class IdSetFlow {
   }
 
   /** Whether an object is used only as the ranges of actions and properties. */
-  #isRanges(object: Node): boolean {
+  #isRanges(object: SyntaxNode): boolean {
     const parent = this.#module.parentOf(object)!;
     if (parent.type === "VariableDeclarator" && parent.id.type === "Identifier") {
       const reads = this.#module.readsOf(parent.id) ?? [];
@@ -183,7 +183,7 @@ class IdSetFlow {
 }
 
 /** Returns the object of `object[key]` or `Object.values(object)`, or a pattern with a computed key; else null. */
-function readWithoutName(module: ParsedModule, node: Node): Node | null {
+function readWithoutName(module: ParsedModule, node: SyntaxNode): SyntaxNode | null {
   switch (node.type) {
     case "MemberExpression":
       return propertyName(node) === null ? node.object : null;
@@ -197,7 +197,7 @@ function readWithoutName(module: ParsedModule, node: Node): Node | null {
 }
 
 /** Whether an expression certainly is a literal without this field. */
-function lacksField(module: ParsedModule, object: Node, name: string): boolean {
+function lacksField(module: ParsedModule, object: SyntaxNode, name: string): boolean {
   const literal = module.declaredValueOf(object) ?? object;
   if (literal.type !== "ObjectExpression") return literal.type === "ArrayExpression";
   return keysOf(literal).every((key) => key !== null && key !== name);

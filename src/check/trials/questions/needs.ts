@@ -2,7 +2,7 @@
 
 import { packageVersion } from "../../../base/os/version.ts";
 import type { Need } from "../../../report/run-info.ts";
-import type { ParameterValues } from "../../../search/bounds/declare.ts";
+import type { ParameterAssignment } from "../../../search/bounds/declare.ts";
 import { ModelSpace } from "../../../search/bounds/space.ts";
 import type { Spec } from "../../../spec/define-spec.ts";
 import { STANDARD_FAULT_NAMES } from "../../../spec/faults/index.ts";
@@ -10,12 +10,12 @@ import type { Model } from "../../../spec/model/model.ts";
 import { SHORTCUTS_OFF } from "../../../spec/shortcuts/switch.ts";
 import { MODEL_OF } from "../../../spec/variants/former-models.ts";
 import { selectsVersion } from "../../compare/repair.ts";
-import { type Setting, Settings } from "./settings.ts";
+import { type ParameterSetting, SettingSearch } from "./settings.ts";
 
 /** The part of an AskedModel that these questions need. */
 interface AskedParameters {
   readonly loaded: { readonly spec: Spec };
-  readonly parameters: ParameterValues;
+  readonly parameters: ParameterAssignment;
 }
 
 /** Budgets and the number of nodes rise by this much, so that only a switch or a kind of fault can be missing. */
@@ -26,7 +26,7 @@ export function needsOfShortcuts(
   { loaded: { spec }, parameters: given }: AskedParameters,
   shortcuts: readonly string[],
 ): Need[] {
-  const settings = new Settings(spec, given);
+  const settings = new SettingSearch(spec, given);
   const undoing = Object.keys(given)
     .flatMap((name) => undoingOf(spec, name))
     .filter(([name, value]) => given[name] !== value);
@@ -35,7 +35,7 @@ export function needsOfShortcuts(
   );
 }
 
-function undoingOf(spec: Spec, name: string): Setting[] {
+function undoingOf(spec: Spec, name: string): ParameterSetting[] {
   const parameter = spec.parameterNamed(name)!;
   if (name === SHORTCUTS_OFF) return [[name, ""]];
   if (name === MODEL_OF) return [[name, packageVersion()]];
@@ -51,7 +51,7 @@ export function needsOfGoals(
   { loaded: { spec }, parameters: given }: AskedParameters,
   goals: readonly string[],
 ): Need[] {
-  const settings = new Settings(spec, given);
+  const settings = new SettingSearch(spec, given);
   const { sizing, limiting } = new ModelSpace(
     spec,
     { parameters: given, model: spec.instantiate(given) },
@@ -76,13 +76,13 @@ export function needsOfGoals(
   });
 }
 
-function raised(spec: Spec, given: ParameterValues, name: string): Setting {
+function raised(spec: Spec, given: ParameterAssignment, name: string): ParameterSetting {
   const parameter = spec.parameterNamed(name)!;
   const value = Number(given[name] ?? 0) + RAISE;
   return [name, parameter.type === "integer" ? Math.min(value, parameter.max) : value];
 }
 
-function switchesOf(spec: Spec, given: ParameterValues, name: string): Setting[] {
+function switchesOf(spec: Spec, given: ParameterAssignment, name: string): ParameterSetting[] {
   const parameter = spec.parameterNamed(name)!;
   if (parameter.type === "flag") return [[name, !given[name]]];
   if (parameter.type === "choice")
@@ -91,7 +91,10 @@ function switchesOf(spec: Spec, given: ParameterValues, name: string): Setting[]
 }
 
 /** Groups the names that need the same changes. */
-function grouped(names: readonly string[], find: (name: string) => readonly Setting[] | null): Need[] {
+function grouped(
+  names: readonly string[],
+  find: (name: string) => readonly ParameterSetting[] | null,
+): Need[] {
   const needs = new Map<string, Need>();
   for (const name of names) {
     const found = find(name);

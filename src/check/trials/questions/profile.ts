@@ -1,14 +1,14 @@
 /** The facts about a model that the search of other sizes needs, and that only its declarations show. */
 
 import { mayReduce, whyNotReduced } from "../../../reduce/reduce-off.ts";
-import type { ParameterValues } from "../../../search/bounds/declare.ts";
+import type { ParameterAssignment } from "../../../search/bounds/declare.ts";
 import { type Resizing, resizingsOf } from "../../../search/bounds/resizing.ts";
 import type { AskedModel } from "./question.ts";
 
 export interface Profile {
   readonly resizings: readonly Resizing[];
   /** The check's values of the parameters that have another default in a simulation. */
-  readonly searchValues: ParameterValues;
+  readonly searchValues: ParameterAssignment;
   /** Whether `--reduce` can check the model's safety. */
   readonly allowsReduce: boolean;
   /** Whether it is also likely to be faster than the ordinary search. */

@@ -1,11 +1,11 @@
 /** A question is a function that the thread of thread.ts calls. Its request and its answer must be cloneable. */
-import type { ParameterValues } from "../../../search/bounds/declare.ts";
+import type { ParameterAssignment } from "../../../search/bounds/declare.ts";
 import type { PropertySelection } from "../../../spec/selection.ts";
 import type { LoadedFile } from "../../load/load-spec.ts";
 
 /** The model of the check that needs advice. */
 export interface AskedModel {
   readonly loaded: LoadedFile;
-  readonly parameters: ParameterValues;
+  readonly parameters: ParameterAssignment;
   readonly properties: PropertySelection;
 }

@@ -1,27 +1,27 @@
 /** Finds parameter values with which a spec declares a model of some kind. It declares models, but searches none. */
 
-import type { ParameterValues } from "../../../search/bounds/declare.ts";
+import type { ParameterAssignment } from "../../../search/bounds/declare.ts";
 import { type SizedModel, startableWith } from "../../../search/bounds/declare.ts";
 import type { Spec } from "../../../spec/define-spec.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import type { ParameterValue } from "../../../spec/parameters.ts";
 
-export type Setting = readonly [name: string, value: ParameterValue];
+export type ParameterSetting = readonly [name: string, value: ParameterValue];
 
 type Test = (model: Model) => boolean;
 
-export class Settings {
+export class SettingSearch {
   readonly #spec: Spec;
-  readonly #given: ParameterValues;
+  readonly #given: ParameterAssignment;
   readonly #models = new Map<string, SizedModel | null>();
 
-  constructor(spec: Spec, given: ParameterValues) {
+  constructor(spec: Spec, given: ParameterAssignment) {
     this.#spec = spec;
     this.#given = given;
   }
 
   /** Whether the spec accepts the changes, and its model then passes the test. */
-  passes(changes: readonly Setting[], test: Test): boolean {
+  passes(changes: readonly ParameterSetting[], test: Test): boolean {
     const key = JSON.stringify(changes);
     const values = { ...this.#given, ...Object.fromEntries(changes) };
     if (!this.#models.has(key)) this.#models.set(key, startableWith(this.#spec, values));
@@ -30,7 +30,10 @@ export class Settings {
   }
 
   /** Adds each change that the spec accepts. The second pass adds those that need a later one. */
-  withAccepted(base: readonly Setting[], changes: readonly Setting[]): readonly Setting[] {
+  withAccepted(
+    base: readonly ParameterSetting[],
+    changes: readonly ParameterSetting[],
+  ): readonly ParameterSetting[] {
     const kept = [...base];
     for (const change of [...changes, ...changes]) {
       const isNew = !kept.some(([name]) => name === change[0]);
@@ -41,11 +44,11 @@ export class Settings {
 
   /** Tries `base` with each of `singles`, and then with `together`. Returns the needed changes, or null. */
   find(
-    base: readonly Setting[],
-    singles: readonly Setting[],
-    together: readonly Setting[],
+    base: readonly ParameterSetting[],
+    singles: readonly ParameterSetting[],
+    together: readonly ParameterSetting[],
     test: Test,
-  ): readonly Setting[] | null {
+  ): readonly ParameterSetting[] | null {
     const single = singles.find((one) => this.passes([...base, one], test));
     const changes = single === undefined ? this.withAccepted(base, together) : [...base, single];
     return this.passes(changes, test)
@@ -54,12 +57,16 @@ export class Settings {
   }
 
   /** Drops a change, or else raises its number by only one, if the test still passes. */
-  #lessened(changes: readonly Setting[], change: Setting, test: Test): readonly Setting[] {
+  #lessened(
+    changes: readonly ParameterSetting[],
+    change: ParameterSetting,
+    test: Test,
+  ): readonly ParameterSetting[] {
     const [name, value] = change;
     const others = changes.filter((one) => one !== change);
     if (this.passes(others, test)) return others;
     const next = Number(this.#given[name] ?? 0) + 1;
-    const lower: Setting[] = [...others, [name, next]];
+    const lower: ParameterSetting[] = [...others, [name, next]];
     return typeof value === "number" && value > next && this.passes(lower, test) ? lower : changes;
   }
 }

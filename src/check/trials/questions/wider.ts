@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from "node:util";
 import { orElse } from "../../../base/errors.ts";
-import type { ParameterValues } from "../../../search/bounds/declare.ts";
+import type { ParameterAssignment } from "../../../search/bounds/declare.ts";
 import { canStart, type SizedModel } from "../../../search/bounds/declare.ts";
 import { limitsOf } from "../../../search/bounds/sizes.ts";
 import type { Spec } from "../../../spec/define-spec.ts";
@@ -55,7 +55,7 @@ export function widened({ loaded }: AskedModel, { base, changes }: WideningReque
 }
 
 /** Returns null if the command would not look further. Throws if it would be refused. */
-function accepted(loaded: LoadedFile, candidate: Proposal, searched: ParameterValues): Proposal | null {
+function accepted(loaded: LoadedFile, candidate: Proposal, searched: ParameterAssignment): Proposal | null {
   const options = optionsOf(candidate);
   const sized = modelFor(loaded, options);
   if (!canStart(sized)) return null;

@@ -9,7 +9,7 @@ import {
   type ReductionsInput,
   reductionsReport,
 } from "../../../changes/diff/reductions/reductions-report.ts";
-import type { Arguments } from "../../../check/command-line/arguments.ts";
+import type { CommandArguments } from "../../../check/command-line/arguments.ts";
 import { notePolicyIn, resources } from "../../../check/command-line/raw-options.ts";
 import { expectKinds, reportTargets, writeTexts } from "../../../check/command-line/report-files.ts";
 import { jsonText, paint, print, width } from "../../../check/command-line/terminal.ts";
@@ -22,14 +22,14 @@ import { givenTexts, parametersOfOne } from "../diff-parameters.ts";
 import { reductionsText } from "./reductions-text.ts";
 
 /** Refuses the arguments that only a comparison of two versions can use. */
-export function expectOneSpec({ specs, values }: Arguments): void {
+export function expectOneSpec({ specs, values }: CommandArguments): void {
   const unfit = ["base", "observe", "max-pairs"].find((name) => values.has(name));
   if (unfit !== undefined) throw wrongOption(`--${unfit} has no effect with --reductions; remove one`);
   if (specs.length > 1) throw wrongOption(`--reductions compares one spec with itself; remove ${specs[1]}`);
 }
 
 export async function reductionsCommand(
-  given: Arguments,
+  given: CommandArguments,
   json: boolean,
   source: VersionSource,
   statesMax: number,
@@ -56,7 +56,11 @@ export async function reductionsCommand(
   return report.exitCode;
 }
 
-async function compare(given: Arguments, thread: VersionThread, statesMax: number): Promise<ReductionsInput> {
+async function compare(
+  given: CommandArguments,
+  thread: VersionThread,
+  statesMax: number,
+): Promise<ReductionsInput> {
   const started = performance.now();
   const { name: file, path } = thread.source;
   const parameters = parametersOfOne(given);

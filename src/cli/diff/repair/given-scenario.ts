@@ -3,8 +3,8 @@
 import { extname } from "node:path";
 import { EXIT, UserError, wrongOption } from "../../../base/errors.ts";
 import type { KnownTrace } from "../../../changes/diff/repair/known-trace.ts";
-import type { Subject } from "../../../changes/diff/repair/subject.ts";
-import type { Arguments } from "../../../check/command-line/arguments.ts";
+import type { VersionUnderTest } from "../../../changes/diff/repair/subject.ts";
+import type { CommandArguments } from "../../../check/command-line/arguments.ts";
 import { SpecThread } from "../../../check/load/spec-thread.ts";
 import type { ParameterValue } from "../../../spec/parameters.ts";
 
@@ -16,18 +16,18 @@ export interface GivenScenario {
   readonly parameters: Readonly<Record<string, ParameterValue>>;
 }
 
-export function hasScenario({ command, specs: [first = ""] }: Arguments): boolean {
+export function hasScenario({ command, specs: [first = ""] }: CommandArguments): boolean {
   return command === "diff" && EXTENSIONS.includes(extname(first).toLowerCase());
 }
 
-export async function scenarioIn(given: Arguments): Promise<GivenScenario | null> {
+export async function scenarioIn(given: CommandArguments): Promise<GivenScenario | null> {
   if (!hasScenario(given)) return null;
   const [file] = given.specs;
   return { file, ...(await replayThread().callOnce("modelOfFile", file)) };
 }
 
 /** Replays the scenario on the old version. Throws a UserError unless it ends in a failure, and in the one that it expects. */
-export async function traceOfScenario({ file }: GivenScenario, bug: Subject): Promise<KnownTrace> {
+export async function traceOfScenario({ file }: GivenScenario, bug: VersionUnderTest): Promise<KnownTrace> {
   const { call, source, label } = bug.thread;
   const remedy = `the scenario must fail in ${label}, so give the unrepaired spec and its parameters`;
   const { values } = await call("declare", bug.parameters);

@@ -6,15 +6,15 @@ import { wholeNumber } from "../../../base/numbers.ts";
 import { interruptible, stopHandlingInterrupts } from "../../../base/os/interrupt.ts";
 import { packageVersion } from "../../../base/os/version.ts";
 import { type VersionSource, type VersionThread, versionThread } from "../../../changes/diff/diff-version.ts";
-import { Growth, type RowListener } from "../../../changes/diff/repair/growth.ts";
+import { RepairGrowth, type RowListener } from "../../../changes/diff/repair/growth.ts";
 import type { KnownTrace } from "../../../changes/diff/repair/known-trace.ts";
 import {
   type RepairReport,
   type RepairTable,
   repairOutcome,
 } from "../../../changes/diff/repair/repair-report.ts";
-import type { Pair, Subject } from "../../../changes/diff/repair/subject.ts";
-import type { Arguments } from "../../../check/command-line/arguments.ts";
+import type { BugAndRepair, VersionUnderTest } from "../../../changes/diff/repair/subject.ts";
+import type { CommandArguments } from "../../../check/command-line/arguments.ts";
 import { notePolicyIn, rawOptions } from "../../../check/command-line/raw-options.ts";
 import { expectKinds, reportTargets, writeTexts } from "../../../check/command-line/report-files.ts";
 import { jsonText, paint, print, width } from "../../../check/command-line/terminal.ts";
@@ -31,12 +31,12 @@ const SECONDS_MAX = 120;
 
 const NODES_MAX = 100;
 
-export interface Versions {
+export interface VersionLoader {
   readonly sources: readonly [bug: VersionSource, repair: VersionSource];
   /** Loads the specs in their threads. `options` come from the command line. */
-  readonly load: (threads: readonly VersionThread[], options: RawOptions) => Promise<Pair>;
+  readonly load: (threads: readonly VersionThread[], options: RawOptions) => Promise<BugAndRepair>;
   /** Set if a scenario shows the bug. */
-  readonly traceOf?: (bug: Subject) => Promise<KnownTrace>;
+  readonly traceOf?: (bug: VersionUnderTest) => Promise<KnownTrace>;
 }
 
 /** The request on the command line. It has a highest size, a trace, or both. */
@@ -48,7 +48,7 @@ interface Request {
 }
 
 /** Returns whether the command checks a repair. Throws a UserError for an option that needs that, or that has no effect then. */
-export function checksRepair(given: Arguments): boolean {
+export function checksRepair(given: CommandArguments): boolean {
   const { command, values, flags } = given;
   const isGiven = (name: string): boolean => values.has(name) || flags.has(name);
   if (isGiven("seed") && !isGiven("repeat"))
@@ -71,16 +71,16 @@ export function checksRepair(given: Arguments): boolean {
   return true;
 }
 
-function labelOf(given: Arguments): string | null {
+function labelOf(given: CommandArguments): string | null {
   if (given.values.has("max-nodes")) return "--max-nodes";
   if (given.values.has("repeat")) return "--repeat";
   return hasScenario(given) ? "a scenario" : null;
 }
 
 export async function repairCommand(
-  given: Arguments,
+  given: CommandArguments,
   json: boolean,
-  { sources, load, traceOf }: Versions,
+  { sources, load, traceOf }: VersionLoader,
 ): Promise<number> {
   const targets = await reportTargets(given);
   const label = labelOf(given)!;
@@ -116,7 +116,7 @@ export async function repairCommand(
   return report.exitCode;
 }
 
-function sizeMaxIn({ values }: Arguments): number | null {
+function sizeMaxIn({ values }: CommandArguments): number | null {
   const text = values.get("max-nodes")?.[0];
   if (text === undefined) return null;
   const count = wholeNumber(text);
@@ -127,34 +127,34 @@ function sizeMaxIn({ values }: Arguments): number | null {
   return count;
 }
 
-function keyIn({ values }: Arguments): KnownTrace | null {
+function keyIn({ values }: CommandArguments): KnownTrace | null {
   const [key, seed] = [values.get("repeat")?.[0], values.get("seed")?.[0]];
   if (key === undefined) return null;
   checkOptions({ simulate: true, repeat: key, seed }, "command");
   return { key, seed };
 }
 
-function searchOptionsIn(given: Arguments): RawOptions {
+function searchOptionsIn(given: CommandArguments): RawOptions {
   const { nodes, set, faults, strict, allowNotes, simulate, repeat, seed, ...options } = rawOptions(given);
   // The checks would name a wrong option as a program does, not by its flag.
   checkOptions(options, "command");
   return options.maxStates === undefined ? { maxSeconds: SECONDS_MAX, ...options } : options;
 }
 
-async function grow(pair: Pair, { label, sizeMax, trace }: Request, listener: RowListener) {
+async function grow(pair: BugAndRepair, { label, sizeMax, trace }: Request, listener: RowListener) {
   const growable = await growableInBoth(pair, label);
   const { size } = growable;
   if (trace === null && size.value > sizeMax!)
     throw wrongOption(
       `--max-nodes ${sizeMax} is below the first model, which has ${size.name}=${size.value}; raise it`,
     );
-  const growth = new Growth(pair, growable, listener);
+  const growth = new RepairGrowth(pair, growable, listener);
   const table = await (trace === null ? growth.table(sizeMax!) : growth.tableOfTrace(trace, sizeMax));
   return { table, notes: growth.notes };
 }
 
 /** Returns the size, and the budgets that have one value in both versions. A parameter that differs is part of the repair. */
-async function growableInBoth({ bug, repair }: Pair, label: string) {
+async function growableInBoth({ bug, repair }: BugAndRepair, label: string) {
   const { values } = await bug.thread.call("declare", bug.parameters);
   const { values: repaired } = await repair.thread.call("declare", repair.parameters);
   const { name: file, path } = bug.thread.source;

@@ -4,14 +4,14 @@ import { EXIT } from "../../../base/errors.ts";
 import type { FinishedRun } from "../../../check/run/in-this-process.ts";
 import { judgementOf } from "../../../report/conclusion.ts";
 import { inNotation } from "../../../report/notation.ts";
-import type { Declared } from "../../../report/run-info.ts";
+import type { DeclaredModel } from "../../../report/run-info.ts";
 import type { SearchResult } from "../../../search/result.ts";
 import { failureMessages, ownWording, violationHeadings, violationMessages } from "./errors.ts";
-import { CODE, error, info, type Message, type OutputStyle, timestamp } from "./message.ts";
+import { CODE, error, info, type OutputStyle, type TlcMessage, timestamp } from "./message.ts";
 import { progressMessage } from "./progress.ts";
 import { actionLabel } from "./trace.ts";
 
-export function closingMessages(checked: FinishedRun, exitCode: number, style: OutputStyle): Message[] {
+export function closingMessages(checked: FinishedRun, exitCode: number, style: OutputStyle): TlcMessage[] {
   return [
     ...outcomeMessages(checked, exitCode, style),
     ...(style.hasCoverage ? coverageMessages(checked) : []),
@@ -21,7 +21,7 @@ export function closingMessages(checked: FinishedRun, exitCode: number, style: O
   ];
 }
 
-function outcomeMessages({ run, result }: FinishedRun, exitCode: number, style: OutputStyle): Message[] {
+function outcomeMessages({ run, result }: FinishedRun, exitCode: number, style: OutputStyle): TlcMessage[] {
   const errors = [
     ...inNotation(run, () => result.violations.flatMap((one) => violationMessages(one, run, style))),
     ...(result.untraced ?? []).flatMap((one) => violationHeadings(one, style)),
@@ -43,7 +43,7 @@ function outcomeMessages({ run, result }: FinishedRun, exitCode: number, style: 
 }
 
 /** TLC's first number counts the new states that an action found. dscheck does not record it, as the heading says. */
-function coverageMessages({ run, result }: FinishedRun): Message[] {
+function coverageMessages({ run, result }: FinishedRun): TlcMessage[] {
   const actions = run.declared.actions.flatMap(({ name, location }) => {
     const counts = result.coverage.actions[name];
     if (counts === undefined) return [];
@@ -62,14 +62,14 @@ function coverageMessages({ run, result }: FinishedRun): Message[] {
 }
 
 /** As in TLC, both numbers count the generated initial states, including duplicates. */
-function initialCoverage({ initial }: Declared, { states, coverage }: SearchResult): Message[] {
+function initialCoverage({ initial }: DeclaredModel, { states, coverage }: SearchResult): TlcMessage[] {
   if (initial === undefined) return [];
   const stepCount = Object.values(coverage.actions).reduce((sum, { generated }) => sum + generated, 0);
   const count = states.generated - stepCount;
   return [info(CODE.initialCoverage, `${actionLabel(initial.text, initial.location)}: ${count}:${count}`)];
 }
 
-function countMessages({ states, sampled, stopped, failure }: SearchResult): Message[] {
+function countMessages({ states, sampled, stopped, failure }: SearchResult): TlcMessage[] {
   const { generated, distinct, queued, depth } = states;
   if (sampled !== undefined)
     return [info(CODE.simulationCounts, `The number of states generated: ${generated}`)];

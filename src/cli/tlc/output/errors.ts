@@ -5,14 +5,14 @@ import type { ErrorData } from "../../../check/errors/error-data.ts";
 import type { Place, Violation } from "../../../engine/step/trace.ts";
 import type { RunInfo } from "../../../report/run-info.ts";
 import type { SearchResult, UntracedViolation } from "../../../search/result.ts";
-import { CODE, error, type Message, moduleOf, type OutputStyle, rangeText } from "./message.ts";
+import { CODE, error, moduleOf, type OutputStyle, rangeText, type TlcMessage } from "./message.ts";
 import { stateLines, traceMessages } from "./trace.ts";
 
 /** The wording of TLC 1.7.4. Later versions name the property. Scripts search for either, so both are printed. */
 const TEMPORAL_UNNAMED = "Temporal properties were violated.";
 const ASSERTION_FAILED = "The first argument of Assert evaluated to FALSE; the second argument was:";
 
-export function violationMessages(violation: Violation, run: RunInfo, style: OutputStyle): Message[] {
+export function violationMessages(violation: Violation, run: RunInfo, style: OutputStyle): TlcMessage[] {
   const { kind, trace, location } = violation;
   if (kind === "assertion" || kind === "action-error" || kind === "property-error")
     return [evaluationError(violation, run), ...traceMessages(violation, style), ...positionOf(location)];
@@ -23,7 +23,7 @@ export function violationMessages(violation: Violation, run: RunInfo, style: Out
 }
 
 /** Repeats a violation in dscheck's wording, if that differs from TLC's. Scripts for `dscheck tlc` search for it. */
-export function ownWording(violation: Violation, run: RunInfo): Message[] {
+export function ownWording(violation: Violation, run: RunInfo): TlcMessage[] {
   const { kind, property, message, trace, isInitial } = violation;
   if (isInitial || (kind === "invariant" && trace.length === 1)) {
     const subject = isInitial ? "Property" : "Invariant";
@@ -34,7 +34,7 @@ export function ownWording(violation: Violation, run: RunInfo): Message[] {
   return differs ? [error(CODE.general, `${property}: ${message}`)] : [];
 }
 
-export function violationHeadings(violation: UntracedViolation, { isTool }: OutputStyle): Message[] {
+export function violationHeadings(violation: UntracedViolation, { isTool }: OutputStyle): TlcMessage[] {
   const { kind, property, steps, isInitial } = violation;
   if (kind === "deadlock") return [error(CODE.deadlock, "Deadlock reached.")];
   if (kind === "step") return [error(CODE.actionProperty, `Action property ${property} is violated.`)];
@@ -56,7 +56,7 @@ function failedPropertyKind({ kind, property, question }: Violation, run: RunInf
   return run.declared.properties.find(({ name }) => name === property)?.kind;
 }
 
-function evaluationError(violation: Violation, run: RunInfo): Message {
+function evaluationError(violation: Violation, run: RunInfo): TlcMessage {
   const { kind, property, message } = violation;
   if (kind === "assertion") return error(CODE.assertion, ASSERTION_FAILED, JSON.stringify(message));
   switch (failedPropertyKind(violation, run)) {
@@ -70,7 +70,7 @@ function evaluationError(violation: Violation, run: RunInfo): Message {
 }
 
 /** Names the expression that failed, in the form that editors turn into a link. */
-function positionOf(place: Place | null): Message[] {
+function positionOf(place: Place | null): TlcMessage[] {
   if (place === null) return [];
   const point = `${place.line}, column ${place.column}`;
   return [
@@ -84,7 +84,7 @@ function positionOf(place: Place | null): Message[] {
 }
 
 /** Describes a failure of the search that has no trace. */
-export function failureMessages({ failure, properties }: SearchResult): Message[] {
+export function failureMessages({ failure, properties }: SearchResult): TlcMessage[] {
   if (failure === null) return [];
   const { kind, message, location } = failure;
   if (kind === "assertion")
@@ -108,7 +108,7 @@ export function refusalMessages({
   place,
   isOfConfig,
   isFalseAssumption,
-}: ErrorData): Message[] {
+}: ErrorData): TlcMessage[] {
   if (isOfConfig && place?.file.endsWith(".cfg"))
     return [
       error(CODE.general, `TLC found an error in the configuration file at line ${place.line}`, message),

@@ -50,7 +50,7 @@ const SEVERITIES = {
   state: { number: 4, prefix: "State " },
 } as const;
 
-export interface Message {
+export interface TlcMessage {
   /** Null for the parser's output, which has no markers. */
   readonly code: number | null;
   readonly severity: keyof typeof SEVERITIES;
@@ -68,15 +68,15 @@ export interface OutputStyle {
   readonly variables: "all" | "changed" | "none";
 }
 
-export function info(code: number | null, ...lines: string[]): Message {
+export function info(code: number | null, ...lines: string[]): TlcMessage {
   return { code, severity: "info", lines };
 }
 
-export function error(code: number, ...lines: string[]): Message {
+export function error(code: number, ...lines: string[]): TlcMessage {
   return { code, severity: "error", lines };
 }
 
-export function messageText({ code, severity, lines }: Message, isTool: boolean): string {
+export function messageText({ code, severity, lines }: TlcMessage, isTool: boolean): string {
   const { number, prefix } = SEVERITIES[severity];
   const text = lines.map(logLine).join("\n");
   if (!isTool || code === null) return `${prefix}${text}\n`;

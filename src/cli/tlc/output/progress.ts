@@ -1,11 +1,11 @@
 /** TLC's messages about a running search. */
 import { grouped } from "../../../base/text/layout.ts";
 import type { Progress } from "../../../search/result.ts";
-import { CODE, info, type Message, type OutputStyle, timestamp } from "./message.ts";
+import { CODE, info, type OutputStyle, type TlcMessage, timestamp } from "./message.ts";
 
 type Counts = Pick<Progress, "depth" | "generated" | "distinct" | "queued">;
 
-export function progressMessage(counts: Counts, { isSimulation, isTool }: OutputStyle): Message {
+export function progressMessage(counts: Counts, { isSimulation, isTool }: OutputStyle): TlcMessage {
   const { depth, generated, distinct, queued } = counts;
   if (isSimulation && !isTool) return info(CODE.simulationProgress, `Progress: ${generated} states checked.`);
   return info(
@@ -14,7 +14,7 @@ export function progressMessage(counts: Counts, { isSimulation, isTool }: Output
   );
 }
 
-export function initialStatesMessage(count: number): Message {
+export function initialStatesMessage(count: number): TlcMessage {
   const states = `${count} distinct ${count === 1 ? "state" : "states"}`;
   return info(
     CODE.initialStates,
@@ -22,7 +22,7 @@ export function initialStatesMessage(count: number): Message {
   );
 }
 
-export function livenessMessage({ distinct, queued }: Counts): Message {
+export function livenessMessage({ distinct, queued }: Counts): TlcMessage {
   return info(
     CODE.checkingLiveness,
     `Checking temporal properties for the ${queued === 0 ? "complete" : "current"} state space with ${distinct} total distinct states at (${timestamp()})`,

@@ -12,11 +12,11 @@ import {
   CODE,
   durationText,
   info,
-  type Message,
   messageText,
   moduleOf,
   type OutputStyle,
   rangeText,
+  type TlcMessage,
   timestamp,
 } from "./message.ts";
 import { initialStatesMessage, livenessMessage, progressMessage } from "./progress.ts";
@@ -77,7 +77,7 @@ export class TlcOutput implements RunningLog {
     return this.#text([info(CODE.finished, `Finished in ${duration} at (${timestamp()})`)]);
   }
 
-  #start(): Message[] {
+  #start(): TlcMessage[] {
     if (this.#hasStarted) return [];
     this.#hasStarted = true;
     const checker = `dscheck ${packageVersion()}`;
@@ -91,13 +91,13 @@ export class TlcOutput implements RunningLog {
     ];
   }
 
-  #initialStates(levels: readonly number[]): Message[] {
+  #initialStates(levels: readonly number[]): TlcMessage[] {
     if (this.#hasInitialStates || levels.length === 0) return [];
     this.#hasInitialStates = true;
     return [initialStatesMessage(levels[0])];
   }
 
-  #text(messages: readonly Message[]): string {
+  #text(messages: readonly TlcMessage[]): string {
     return messages.map((message) => messageText(message, this.#style.isTool)).join("");
   }
 }
@@ -106,7 +106,7 @@ export class TlcOutput implements RunningLog {
  * Returns the output of TLC's parser, SANY. Editors read it for the paths of modules, and for the places of syntax errors.
  * `modules` are absolute paths. `refusal` is the error that has ended the run, if any.
  */
-function parserMessages(modules: readonly string[], refusal?: ErrorData): Message[] {
+function parserMessages(modules: readonly string[], refusal?: ErrorData): TlcMessage[] {
   const lines = [
     ...modules.map((file) => `Parsing file ${file}`),
     ...(refusal ? parserErrorLines(refusal) : []),

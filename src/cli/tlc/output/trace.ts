@@ -2,12 +2,12 @@
 
 import type { Place, TraceStep, Violation } from "../../../engine/step/trace.ts";
 import { format } from "../../../report/itf.ts";
-import { CODE, error, info, type Message, type OutputStyle, rangeText } from "./message.ts";
+import { CODE, error, info, type OutputStyle, rangeText, type TlcMessage } from "./message.ts";
 
 export function traceMessages(
   { trace, ending, kind }: Violation,
   { isTool, variables }: OutputStyle,
-): Message[] {
+): TlcMessage[] {
   if (variables === "none" || trace.length === 0) return [];
   // Like TLC, show the whole state that violates a safety property, or both states of such a step.
   const wholeCount = ending !== undefined ? 0 : kind === "step" ? 2 : 1;
@@ -27,7 +27,7 @@ export function traceMessages(
   return [heading, ...states.slice(0, -1), back];
 }
 
-function state(code: number, lines: readonly string[]): Message {
+function state(code: number, lines: readonly string[]): TlcMessage {
   return { code, severity: "state", lines };
 }
 

@@ -10,10 +10,10 @@ import type { Bundle } from "../../../check/load/bundle.ts";
 import { sourcePlace } from "../../../check/load/source-map.ts";
 import { afterEdits } from "../../../sanitizer/lint/edits.ts";
 import type { Rule } from "../../../sanitizer/lint/rule.ts";
-import { type Node, partsOf } from "../../../sanitizer/lint/syntax.ts";
+import { partsOf, type SyntaxNode } from "../../../sanitizer/lint/syntax.ts";
 import { readPrinted } from "../../../sanitizer/printed.ts";
-import type { Source } from "../explain.ts";
-import type { Condition } from "../result.ts";
+import type { SourceAccess } from "../explain.ts";
+import type { EvaluatedCondition } from "../result.ts";
 
 type Listener = (from: number, to: number, refusal: boolean | null, value: unknown) => void;
 
@@ -28,7 +28,7 @@ export function __listenToConditions(listener) { __conditionListener = listener;
 export const reportConditions: Rule = (module) => {
   // `refusal` says which value of the condition `node` disables the action: true for `x` in `if (x) return;`, and false
   // for `x` in `x && ...`. It is null if the syntax does not tell, and undefined if `node` is not a condition.
-  const visit = (node: Node, refusal: boolean | null | undefined, next?: Node): void => {
+  const visit = (node: SyntaxNode, refusal: boolean | null | undefined, next?: SyntaxNode): void => {
     const isJoint = node.type === "LogicalExpression" && node.operator !== "??";
     if (refusal !== undefined && !isJoint && module.isOwn(node))
       module.edits.wrap(node, `__condition(${node.start},${node.end},${refusal},(`, "))");
@@ -46,7 +46,11 @@ export const reportConditions: Rule = (module) => {
 };
 
 /** Returns `refusal` (see `visit` above) for `part`, a child of `node`. `next` is the statement after `node`. */
-function refusalOf(node: Node, part: Node, next: Node | undefined): boolean | null | undefined {
+function refusalOf(
+  node: SyntaxNode,
+  part: SyntaxNode,
+  next: SyntaxNode | undefined,
+): boolean | null | undefined {
   if (node.type === "LogicalExpression")
     return node.operator === "&&" && part === node.left ? false : undefined;
   if ((node.type !== "IfStatement" && node.type !== "ConditionalExpression") || part !== node.test)
@@ -55,7 +59,7 @@ function refusalOf(node: Node, part: Node, next: Node | undefined): boolean | nu
   return givesNothing(node.alternate ?? next) ? false : null;
 }
 
-function givesNothing(node: Node | null | undefined): boolean {
+function givesNothing(node: SyntaxNode | null | undefined): boolean {
   switch (node?.type) {
     case undefined:
       return true;
@@ -75,10 +79,10 @@ function givesNothing(node: Node | null | undefined): boolean {
 }
 
 /** Returns source locations and evaluated conditions for a loaded bundle that was built with `reportConditions`. */
-export async function sourceOf(bundle: Bundle): Promise<Source> {
+export async function sourceOf(bundle: Bundle): Promise<SourceAccess> {
   const { text, shifts } = readPrinted(bundle.file);
   const module = (await import(bundle.url)) as { __listenToConditions: (listener: Listener | null) => void };
-  const conditionOf = ([from, to, refusal, value]: Parameters<Listener>): Condition => {
+  const conditionOf = ([from, to, refusal, value]: Parameters<Listener>): EvaluatedCondition => {
     const before = text.slice(0, from).split("\n");
     const at = {
       file: bundle.file,

@@ -5,7 +5,7 @@ import type { TraceStep } from "../../../engine/step/trace.ts";
 import type { LogResult } from "../result.ts";
 import { LogJudge } from "./log-judge.ts";
 import { prefixTrace } from "./prefix-trace.ts";
-import { openSubject, type Setup, type Subject, type SubjectInfo } from "./subject.ts";
+import { type ConformSetup, openSubject, type SpecWithLogMap, type SubjectInfo } from "./subject.ts";
 
 export interface JudgedLog {
   readonly result: LogResult;
@@ -15,9 +15,9 @@ export interface JudgedLog {
 // real-code/conform/lift.ts patches the class State.
 specScope.retireThread();
 
-let subject: Subject;
+let subject: SpecWithLogMap;
 
-export async function open(setup: Setup): Promise<SubjectInfo> {
+export async function open(setup: ConformSetup): Promise<SubjectInfo> {
   subject = await openSubject(setup);
   return subject.info;
 }

@@ -9,27 +9,27 @@ import { logLine } from "../../../base/text/printable.ts";
 import { codeOfKind, exitCodeOfError } from "../../../check/errors/exit-code.ts";
 import { instancesOf } from "../../../engine/evaluation/instances.ts";
 import { EvaluationError, SpecError } from "../../../spec/errors.ts";
-import { type Behaviour, linksOf, type Path } from "../behaviours.ts";
+import { type Behaviour, type LinkedTrace, linksOf } from "../behaviours.ts";
 import { explainerOf } from "../explain.ts";
 import { MapError } from "../pattern.ts";
-import { type Ending, Stop } from "../problem.ts";
+import { type LogSearchEnd, Stop } from "../problem.ts";
 import { failureFinder } from "../properties.ts";
 import type { BrokenProperty, LogPlace, LogResult } from "../result.ts";
 import { search } from "../search.ts";
-import { Steps } from "../steps.ts";
+import { StepMatcher } from "../steps.ts";
 import { chunksOf, jsonLines, LogError, STANDARD_INPUT } from "./json-lines.ts";
 import { type FileLog, mergedLog, orderedLog } from "./logs.ts";
-import { placeOfError, type Subject } from "./subject.ts";
+import { placeOfError, type SpecWithLogMap } from "./subject.ts";
 
-export interface Answer {
+export interface LogJudgement {
   readonly result: LogResult;
-  readonly path: Path | null;
+  readonly path: LinkedTrace | null;
 }
 
 export class LogJudge {
-  readonly #subject: Subject;
+  readonly #subject: SpecWithLogMap;
   readonly #files: readonly string[];
-  readonly #steps: Steps;
+  readonly #steps: StepMatcher;
   readonly #deadline: number;
   /** Whether the log is a stream that may still be growing. */
   readonly #isLive: boolean;
@@ -37,19 +37,19 @@ export class LogJudge {
   /** The log line that the search reached last. */
   #reached: LogPlace;
   /** Null until every behaviour that explains the log has violated a property. Then a snapshot of the search. */
-  #violated: Ending | null = null;
+  #violated: LogSearchEnd | null = null;
 
-  constructor(subject: Subject, files: readonly string[]) {
+  constructor(subject: SpecWithLogMap, files: readonly string[]) {
     this.#subject = subject;
     this.#files = files;
-    this.#steps = new Steps(subject.stepper.model);
+    this.#steps = new StepMatcher(subject.stepper.model);
     this.#deadline = performance.now() + 1000 * (subject.setup.options.search.secondsMax ?? Infinity);
     this.#isLive = files[0] === STANDARD_INPUT || statOf(files[0])?.isFile() !== true;
     this.#reached = { file: files[0], line: 1 };
   }
 
   /** Judges the log; call it once. A violation is still reported if an error or a limit stops the search later. */
-  judge(): Answer {
+  judge(): LogJudgement {
     const answer = this.#readAndSearch();
     const failure = answer.result.error;
     if (failure === null || this.#violated === null) return answer;
@@ -57,7 +57,7 @@ export class LogJudge {
     return this.#judged(this.#violated, null);
   }
 
-  #readAndSearch(): Answer {
+  #readAndSearch(): LogJudgement {
     const { reader, setup } = this.#subject;
     const onCut = ({ file, line }: LogPlace) =>
       this.#notes.push(`the last line, ${file}:${line}, is incomplete and was skipped`);
@@ -90,7 +90,7 @@ export class LogJudge {
     if (this.#deadline < Infinity && performance.now() > this.#deadline) throw new Stop("seconds");
   }
 
-  #searchLog(log: FileLog): Ending {
+  #searchLog(log: FileLog): LogSearchEnd {
     const { stepper, starts, properties, reader, info, setup } = this.#subject;
     return search({
       log,
@@ -112,7 +112,7 @@ export class LogJudge {
     });
   }
 
-  #judged(ending: Ending, log: FileLog | null): Answer {
+  #judged(ending: LogSearchEnd, log: FileLog | null): LogJudgement {
     const { stepper, source } = this.#subject;
     const { frontier, stuck, stoppedBy, widest } = ending;
     const explainer = explainerOf(stepper, this.#steps, source);
@@ -146,7 +146,7 @@ export class LogJudge {
   }
 
   /** Returns a note for each limit that the search hit. A higher limit might explain the log without a violation. */
-  #limits({ isCut, frontier, stoppedBy }: Ending): string[] {
+  #limits({ isCut, frontier, stoppedBy }: LogSearchEnd): string[] {
     const { info } = this.#subject;
     const spent = [...this.#steps.budgetsRead].filter(
       ({ firstSlot, limit }) => limit > 0 && (frontier[0].parts[firstSlot] as number) <= 0,
@@ -212,7 +212,7 @@ function suspicionOf({ property, instance, step }: BrokenProperty): string {
   return `${where} violates ${property}${instance} in the orderings of the log lines that dscheck tried; an ordering that was not tried may avoid the violation`;
 }
 
-function takenBy(path: Path): LogResult["taken"] {
+function takenBy(path: LinkedTrace): LogResult["taken"] {
   const taken = new Map<string, { logged: number; unseen: number }>();
   for (const { step, isUnseen } of linksOf(path)) {
     const counts = cached(taken, step.instance.action.name, () => ({ logged: 0, unseen: 0 }));

@@ -1,7 +1,7 @@
 /** Adapts log files for the search: one totally ordered sequence of lines, or one sequence for each machine. */
 
 import { cached } from "../../../base/maps.ts";
-import type { EventReader, Line } from "../claims.ts";
+import type { ClaimingLine, EventReader } from "../claims.ts";
 import { MapError } from "../pattern.ts";
 import type { Head, Log } from "../problem.ts";
 import { type JsonLine, LogError } from "./json-lines.ts";
@@ -15,8 +15,8 @@ export interface FileLog extends Log {
 
 /** Returns a log whose lines are in the order of the events. Lines are read only when the search needs them. */
 export function orderedLog(source: Iterator<JsonLine>, reader: EventReader, isLive: boolean): FileLog {
-  const lines: Line[] = [];
-  const lineAt = (position: number): Line | undefined => {
+  const lines: ClaimingLine[] = [];
+  const lineAt = (position: number): ClaimingLine | undefined => {
     while (position >= lines.length) {
       const { done, value } = source.next();
       if (done === true) break;
@@ -54,7 +54,7 @@ export function mergedLog(
   reader: EventReader,
   skew: number | null,
 ): FileLog {
-  const byMachine = new Map<string, Line[]>();
+  const byMachine = new Map<string, ClaimingLine[]>();
   const empty = new Set(sources.keys());
   for (const [at, source] of sources.entries())
     for (const json of source) {
@@ -88,7 +88,7 @@ export function mergedLog(
       const ended = [...byMachine.keys()].filter((_, at) => positions[at] === machines[at].length);
       const free = this.heads(positions).map(({ machine }) => machine);
       const held = machines.flatMap((lines, at) => (free.includes(at) ? [] : (lines[positions[at]] ?? [])));
-      const tooLate = ({ file, line }: Line): string =>
+      const tooLate = ({ file, line }: ClaimingLine): string =>
         `${file}:${line} cannot be the next line: its timestamp is more than --skew ${skew} later than that of another machine's next line`;
       const truncated = `the log has no more lines from ${ended.join(", ")}; if the log was truncated, the missing lines may record messages that are needed to explain this event`;
       return [...held.map(tooLate), ...(ended.length === 0 ? [] : [truncated])];
@@ -96,7 +96,7 @@ export function mergedLog(
   };
 }
 
-function lineOf(json: JsonLine, reader: EventReader): Line | null {
+function lineOf(json: JsonLine, reader: EventReader): ClaimingLine | null {
   const said = reading(json, () => reader.read(json.event));
   return said && { file: json.file, line: json.line, text: json.text, ...said };
 }

@@ -5,8 +5,8 @@ import type { Stepper } from "../../../engine/step/stepper.ts";
 import type { TraceStep } from "../../../engine/step/trace.ts";
 import { BLANK_STEP } from "../../../engine/step/trace.ts";
 import { actionStep } from "../../../engine/step/trace-step.ts";
-import { type Path, type Replayed, replayed } from "../behaviours.ts";
-import type { Source } from "../explain.ts";
+import { type LinkedTrace, type RecomputedStep, replayed } from "../behaviours.ts";
+import type { SourceAccess } from "../explain.ts";
 import type { StepAt } from "../result.ts";
 
 /** The trace shows only this many steps, because each step holds the whole state, which grows with the log. */
@@ -16,8 +16,8 @@ export function stepLabel({ action, unseen, line }: Pick<StepAt, "action" | "uns
   return `${action}, ${unseen ? "unlogged, before " : ""}line ${line}`;
 }
 
-export function prefixTrace(stepper: Stepper, source: Source, path: Path): TraceStep[] {
-  const last: Replayed[] = [];
+export function prefixTrace(stepper: Stepper, source: SourceAccess, path: LinkedTrace): TraceStep[] {
+  const last: RecomputedStep[] = [];
   for (const made of replayed(path)) if (last.push(made) > STEPS_MAX) last.shift();
   // Re-encode each value to get a canonical field order, because the viewer identifies a message by its text.
   const canonical = (value: unknown): unknown => stepper.codec.decode(stepper.codec.encode(value));

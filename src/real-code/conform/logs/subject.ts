@@ -22,7 +22,7 @@ import { sourceOf } from "./conditions.ts";
 
 const UNSEEN_DEFAULT = 8;
 
-export interface Setup {
+export interface ConformSetup {
   /** In `spec` and `map`, `file` is the path as shown to the user. */
   readonly spec: { readonly file: string; readonly bundle: BundleFile };
   readonly map: { readonly file: string; readonly bundle: BundleFile };
@@ -34,12 +34,12 @@ export interface Setup {
   readonly wantsTraces: boolean;
 }
 
-export type Subject = Awaited<ReturnType<typeof opened>>;
+export type SpecWithLogMap = Awaited<ReturnType<typeof opened>>;
 
 /** Describes the spec and the map for reports, as plain data that can be sent between threads. */
-export type SubjectInfo = Subject["info"];
+export type SubjectInfo = SpecWithLogMap["info"];
 
-export async function openSubject(setup: Setup): Promise<Subject> {
+export async function openSubject(setup: ConformSetup): Promise<SpecWithLogMap> {
   try {
     return await opened(setup);
   } catch (error) {
@@ -47,7 +47,7 @@ export async function openSubject(setup: Setup): Promise<Subject> {
   }
 }
 
-async function opened(setup: Setup) {
+async function opened(setup: ConformSetup) {
   const { options } = setup;
   const specBundle = openBundle(setup.spec.bundle);
   const mapBundle = openBundle(setup.map.bundle);

@@ -3,10 +3,10 @@
  * launcher and a thread would take longer than most steps of a library. The launcher still starts and ends the process.
  */
 import { type DriverCommand, LaunchedDriver } from "../launched-driver.ts";
-import type { Task } from "../launcher.ts";
+import type { LauncherRequest } from "../launcher.ts";
 import type { Connection } from "../protocol.ts";
 import { strayLineFailure } from "../stray-line.ts";
-import { type PipePaths, Pipes } from "./pipes.ts";
+import { type PipeFiles, Pipes } from "./pipes.ts";
 
 /** Commands of this total size fit into any pipe, so writing them cannot block while the driver waits to answer. */
 const BATCH_BYTES = 4000;
@@ -51,13 +51,13 @@ export class DirectConnection implements Connection {
   }
 
   #start(): Pipes {
-    const paths = this.#request({ do: "make pipes" }) as PipePaths;
+    const paths = this.#request({ do: "make pipes" }) as PipeFiles;
     const pipes = new Pipes(paths);
     this.#request({ do: "start", pipes: paths });
     return pipes;
   }
 
-  #request(task: Task): readonly string[] {
+  #request(task: LauncherRequest): readonly string[] {
     const { lines, failure } = this.#launched.request(task);
     if (failure !== null) throw this.#launched.ended(failure, []);
     return lines;

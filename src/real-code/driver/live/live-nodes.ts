@@ -7,10 +7,10 @@ import type { FieldListener, LiveLibrary } from "../../../spec/model/implementat
 import {
   CRASHED,
   historyOf,
-  type NodeGraph,
+  type LibraryGraph,
+  type LibraryStep,
   type NodeState,
   notDeterministic,
-  type Step,
 } from "../node-graph.ts";
 import { Driver, differenceOf, type JsonObject } from "../protocol.ts";
 import { stateValue } from "../state-values.ts";
@@ -21,7 +21,7 @@ export class LiveNodes implements LiveLibrary {
   readonly variable: LiveLibrary["variable"];
   /** By node, from 0. Nodes may share a driver, which then rebuilds a node whenever another one has acted. */
   readonly #drivers: readonly Driver[];
-  readonly #resets: readonly Step[];
+  readonly #resets: readonly LibraryStep[];
   readonly #states = new Map<string, NodeState>();
   /** The state that each driver's node is in. */
   readonly #current = new Map<Driver, NodeState>();
@@ -29,7 +29,7 @@ export class LiveNodes implements LiveLibrary {
   commandCount = 0;
   #commandCountMax = Number.POSITIVE_INFINITY;
 
-  constructor({ driver, resets }: NodeGraph, variable: LiveLibrary["variable"]) {
+  constructor({ driver, resets }: LibraryGraph, variable: LiveLibrary["variable"]) {
     this.variable = variable;
     const connections = resets.map(() => driver.connection.another?.());
     // Walks compare no states, so a driver that only takes walks may omit its digests.
@@ -73,7 +73,7 @@ export class LiveNodes implements LiveLibrary {
     return watchedNode(node as NodeValue, onRead);
   }
 
-  step(id: string, command: string): Step {
+  step(id: string, command: string): LibraryStep {
     const from = this.#states.get(id)!;
     if (this.#isDry) {
       const [last] = from.reachedBy;
@@ -83,7 +83,7 @@ export class LiveNodes implements LiveLibrary {
     return from.next.get(command) ?? this.#ask(from, command);
   }
 
-  #ask(from: NodeState, command: string): Step {
+  #ask(from: NodeState, command: string): LibraryStep {
     const driver = this.#drivers[from.node - 1];
     if (this.#current.get(driver) !== from) this.#rebuild(driver, from);
     const [line] = driver.connection.ask([command]);
@@ -113,7 +113,7 @@ export class LiveNodes implements LiveLibrary {
     }
   }
 
-  #add({ from, command, line, result }: Omit<Step, "to">, id: string, node: number): Step {
+  #add({ from, command, line, result }: Omit<LibraryStep, "to">, id: string, node: number): LibraryStep {
     const to: NodeState = { id, node, reachedBy: [], next: new Map() };
     const step = { from, command, line, result, to };
     to.reachedBy.push(step);

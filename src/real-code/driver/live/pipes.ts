@@ -5,7 +5,7 @@ import { jsonLines } from "../lines.ts";
 import { openEnd } from "./pipe-end.ts";
 
 /** The paths of the driver's standard input and standard output. */
-export type PipePaths = readonly [input: string, output: string];
+export type PipeFiles = readonly [input: string, output: string];
 
 export class Pipes {
   readonly #input: number;
@@ -14,7 +14,7 @@ export class Pipes {
   readonly #decoder = new StringDecoder();
   #unread = "";
 
-  constructor([input, output]: PipePaths) {
+  constructor([input, output]: PipeFiles) {
     this.#input = openEnd(input, "w");
     this.#output = openEnd(output, "r");
   }

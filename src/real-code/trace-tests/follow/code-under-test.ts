@@ -4,9 +4,9 @@ import { wrongOption } from "../../../base/errors.ts";
 import { isFields } from "../../../engine/step/pattern.ts";
 import type { Itf, ItfState } from "../../../engine/step/trace.ts";
 import type { FollowOptions } from "../api.ts";
-import { PlainSteps, plainCopy, plainInitial } from "../plain-data.ts";
+import { PlainStepConverter, plainCopy, plainInitial } from "../plain-data.ts";
 import type { ItfEvent, ItfTrace } from "../transferred.ts";
-import { Comparison, type FieldDifference, PARTIAL_LEVELS } from "./difference.ts";
+import { type FieldDifference, PARTIAL_LEVELS, ValueComparison } from "./difference.ts";
 import { shown } from "./shown.ts";
 
 /** The values are texts, because `stop` and later traces may change the code's objects. */
@@ -19,7 +19,7 @@ export type Deviation =
     }
   | { readonly thrown: unknown };
 
-export interface Mismatch {
+export interface TraceMismatch {
   /** The trace, which ends with the step after which the code differs. */
   readonly trace: ItfTrace;
   readonly deviation: Deviation;
@@ -27,8 +27,8 @@ export interface Mismatch {
 
 export class CodeUnderTest {
   readonly #code: FollowOptions;
-  readonly #plain = new PlainSteps();
-  readonly #comparison = new Comparison();
+  readonly #plain = new PlainStepConverter();
+  readonly #comparison = new ValueComparison();
 
   constructor(code: FollowOptions) {
     this.#code = code;
@@ -39,7 +39,7 @@ export class CodeUnderTest {
   }
 
   /** Rejects if `start` throws, or if `stop` throws after a trace that has passed. */
-  async mismatchIn(trace: ItfTrace): Promise<Mismatch | null> {
+  async mismatchIn(trace: ItfTrace): Promise<TraceMismatch | null> {
     const system = await this.#code.start(plainInitial(trace.states[0]));
     const stop = async (): Promise<unknown> => this.#code.stop?.(system);
     // A system that has failed may be unable to stop. That error must not replace the first one.
@@ -52,7 +52,7 @@ export class CodeUnderTest {
     return mismatch;
   }
 
-  async #firstMismatch(system: unknown, trace: ItfTrace): Promise<Mismatch | null> {
+  async #firstMismatch(system: unknown, trace: ItfTrace): Promise<TraceMismatch | null> {
     for (let stepCount = 0; stepCount < trace.states.length; stepCount++) {
       const deviation = await this.#deviationAfter(system, trace, stepCount);
       if (deviation !== null) return { trace: prefixOf(trace, stepCount), deviation };

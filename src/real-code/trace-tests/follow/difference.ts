@@ -22,7 +22,7 @@ type Found = FieldDifference | null;
 /** The records at the first two levels may omit fields: the state itself, and the outermost records of a variable. */
 export const PARTIAL_LEVELS = 2;
 
-export class Comparison {
+export class ValueComparison {
   /** The number of values that were compared so far. A test that compares none must not pass. */
   valueCount = 0;
 

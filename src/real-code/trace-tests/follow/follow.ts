@@ -5,7 +5,7 @@ import { guideIn, keyOf } from "../keys.ts";
 import { requestOf } from "../request.ts";
 import { type TraceSource, withTraceSource } from "../trace-source.ts";
 import type { ItfTrace, WalkSettings } from "../transferred.ts";
-import { CodeUnderTest, type Mismatch } from "./code-under-test.ts";
+import { CodeUnderTest, type TraceMismatch } from "./code-under-test.ts";
 import { mismatchText, type ShrinkResult } from "./mismatch-text.ts";
 import { shown } from "./shown.ts";
 import { TraceShrinker } from "./shrink.ts";
@@ -68,7 +68,7 @@ async function repeatedTrace(source: TraceSource, key: string): Promise<ItfTrace
 async function errorOf(
   source: TraceSource,
   code: CodeUnderTest,
-  first: Mismatch,
+  first: TraceMismatch,
   call: Error,
 ): Promise<Error> {
   const { mismatch, result } = await shrunk(source, code, first);
@@ -84,8 +84,8 @@ async function errorOf(
 async function shrunk(
   source: TraceSource,
   code: CodeUnderTest,
-  first: Mismatch,
-): Promise<{ mismatch: Mismatch; result: ShrinkResult }> {
+  first: TraceMismatch,
+): Promise<{ mismatch: TraceMismatch; result: ShrinkResult }> {
   if ((await code.mismatchIn(first.trace)) === null)
     return { mismatch: first, result: { kind: "not repeated" } };
   const shrinker = new TraceShrinker(source, code, first);

@@ -6,7 +6,7 @@ import { didYouMean } from "../../../spec/did-you-mean.ts";
 import { keyOf } from "../keys.ts";
 import { plainCopy } from "../plain-data.ts";
 import type { ItfEvent } from "../transferred.ts";
-import type { Deviation, Mismatch } from "./code-under-test.ts";
+import type { Deviation, TraceMismatch } from "./code-under-test.ts";
 import { shown } from "./shown.ts";
 
 /** How the printed trace came from the first one that has failed. */
@@ -14,7 +14,7 @@ export type ShrinkResult =
   | { readonly kind: "shrunk" | "cut short"; readonly fromStepCount: number }
   | { readonly kind: "not repeated" };
 
-export function mismatchText({ trace, deviation }: Mismatch, result: ShrinkResult): string {
+export function mismatchText({ trace, deviation }: TraceMismatch, result: ShrinkResult): string {
   const { events } = trace;
   const last = events.at(-1);
   const when = last === undefined ? "At the start" : `After step ${events.length}, ${last.text}`;

@@ -5,7 +5,7 @@
 import { groups } from "../../../base/maps.ts";
 import type { TraceSource } from "../trace-source.ts";
 import type { ItfTrace } from "../transferred.ts";
-import type { CodeUnderTest, Mismatch } from "./code-under-test.ts";
+import type { CodeUnderTest, TraceMismatch } from "./code-under-test.ts";
 
 /** The count makes the result repeatable. The time is for slow code, whose test must fail before it times out. */
 const TRIES_MAX = 2000;
@@ -15,7 +15,7 @@ const MILLISECONDS_MAX = 3000;
 const PAIRED_STEPS_MAX = 30;
 
 export class TraceShrinker {
-  best: Mismatch;
+  best: TraceMismatch;
   /** Whether a limit has ended the shrinking. */
   isCutShort = false;
   readonly #source: TraceSource;
@@ -24,7 +24,7 @@ export class TraceShrinker {
   readonly #tried = new Set<string>();
   #tryCount = 0;
 
-  constructor(source: TraceSource, code: CodeUnderTest, mismatch: Mismatch) {
+  constructor(source: TraceSource, code: CodeUnderTest, mismatch: TraceMismatch) {
     this.#source = source;
     this.#code = code;
     this.best = mismatch;

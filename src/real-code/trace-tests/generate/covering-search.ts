@@ -1,7 +1,7 @@
 /** A short breadth-first search for the actions and goals that the walks have missed. It uses no symmetry. */
 import type { Ids } from "../../../walks/model-steps.ts";
 import { FILL_WHILE_SHRINKING } from "../../../walks/routes.ts";
-import type { Path, Step } from "../../../walks/system.ts";
+import type { WalkStep, WalkTrace } from "../../../walks/system.ts";
 import type { Targets } from "./targets.ts";
 import type { TestedSystem } from "./tested-system.ts";
 
@@ -13,7 +13,7 @@ interface Visit {
   readonly start: number;
   readonly depth: number;
   /** Null for an initial state. */
-  readonly last: { readonly step: Step<Ids>; readonly from: Visit } | null;
+  readonly last: { readonly step: WalkStep<Ids>; readonly from: Visit } | null;
 }
 
 /** Yields a shortest path to each target that it meets. Ends with a failing path if the spec fails. */
@@ -21,7 +21,7 @@ export function* coveringPaths(
   system: TestedSystem,
   targets: Targets,
   depthMax: number,
-): Generator<Path<Ids>> {
+): Generator<WalkTrace<Ids>> {
   const queue = system.starts.map((state, start): Visit => ({ state, start, depth: 0, last: null }));
   const seen = new Set(system.starts.map((state) => state.join()));
   for (const visit of queue) {
@@ -48,8 +48,8 @@ export function* coveringPaths(
   }
 }
 
-function pathTo(visit: Visit): Path<Ids> {
-  const steps: Step<Ids>[] = [];
+function pathTo(visit: Visit): WalkTrace<Ids> {
+  const steps: WalkStep<Ids>[] = [];
   for (let { last } = visit; last !== null; last = last.from.last) steps.push(last.step);
   return { start: visit.start, steps: steps.reverse(), failure: null };
 }

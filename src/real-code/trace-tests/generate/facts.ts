@@ -19,7 +19,7 @@ export interface Parties {
   readonly peer: string | null;
 }
 
-export class Facts {
+export class GuardFacts {
   readonly hashes: number[] = [];
   /** The numbers and sizes in the values, each with the hash of its path. */
   readonly numbers: (readonly [path: number, value: number])[] = [];
@@ -70,7 +70,7 @@ export function roleOf(id: string, { actor, peer }: Parties): string {
 }
 
 /** Returns how each number of a message or argument compares with each number of a variable. */
-export function comparisons(given: Facts, read: Facts): number[] {
+export function comparisons(given: GuardFacts, read: GuardFacts): number[] {
   return given.numbers.flatMap(([one, left]) =>
     read.numbers.map(([other, right]) => avalanche(avalanche(one + Math.sign(left - right)) + other)),
   );

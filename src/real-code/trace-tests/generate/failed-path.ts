@@ -1,10 +1,10 @@
 /** The error for a path on which the spec itself fails. Code cannot be tested against such a spec. */
 import { EXIT, UserError } from "../../../base/errors.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
-import type { Path } from "../../../walks/system.ts";
+import type { WalkTrace } from "../../../walks/system.ts";
 import type { TestedModel } from "./tested-model.ts";
 
-export function failedPathError({ model, run, paths }: TestedModel, path: Path<Ids>): UserError {
+export function failedPathError({ model, run, paths }: TestedModel, path: WalkTrace<Ids>): UserError {
   const { system, events } = paths;
   const texts = path.steps.flatMap((step, at) => {
     const from = path.steps[at - 1]?.to ?? system.starts[path.start];

@@ -7,9 +7,9 @@ import type { AttemptedStep } from "../../../engine/step/trace.ts";
 import { recordFields } from "../../../report/itf.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import { membersOf, nameOfId } from "../../../spec/values/ids.ts";
-import type { Effect } from "../../../walks/evaluations.ts";
+import type { OutcomeEffect } from "../../../walks/evaluations.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
-import type { Step } from "../../../walks/system.ts";
+import type { WalkStep } from "../../../walks/system.ts";
 import type { ItfEvent } from "../transferred.ts";
 import { dependsOnLinks, type EventMessages, eventMessagesOf, WITHOUT_MESSAGES } from "./step-messages.ts";
 import { successorOf } from "./successor.ts";
@@ -22,7 +22,7 @@ export class ItfEvents {
   readonly #stepper: Stepper;
   readonly #nodes: readonly string[];
   /** An outcome of a memoized evaluation has the same arguments and messages in every state. */
-  readonly #known = new WeakMap<Effect, ItfEvent>();
+  readonly #known = new WeakMap<OutcomeEffect, ItfEvent>();
 
   constructor(model: Model) {
     // A plain stepper takes half the time. With `m.startAfter`, it would decode values for another copy of the spec.
@@ -30,7 +30,7 @@ export class ItfEvents {
     this.#nodes = nodesOf(model);
   }
 
-  eventOf(system: TestedSystem, from: Ids, step: Step<Ids>): ItfEvent {
+  eventOf(system: TestedSystem, from: Ids, step: WalkStep<Ids>): ItfEvent {
     if (isDisabled(step)) return this.#disabledEvent(system, step);
     const known = this.#known.get(step.effect!);
     if (known !== undefined) return known;
@@ -45,7 +45,7 @@ export class ItfEvents {
     return event;
   }
 
-  #disabledEvent(system: TestedSystem, { offer, isFault }: Step<Ids>): ItfEvent {
+  #disabledEvent(system: TestedSystem, { offer, isFault }: WalkStep<Ids>): ItfEvent {
     const instance = system.instanceOf(offer);
     const attempted = attemptedStep(instance, system.messageOf(offer) ?? instance.bound);
     const received = attempted.received.map(({ message }) => message);

@@ -6,13 +6,13 @@
  */
 import { cached } from "../../../base/maps.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
-import { Follower, type PlannedStep, type PlannedSteps, planOf } from "../../../walks/plan.ts";
+import { PlanFollower, type PlannedStep, type PlannedSteps, planOf } from "../../../walks/plan.ts";
 import type { Random } from "../../../walks/random.ts";
 import { drawSchedule, UniformSchedule } from "../../../walks/schedule.ts";
-import { lastState, NO_NODE, type Path, type Step } from "../../../walks/system.ts";
+import { lastState, NO_NODE, type WalkStep, type WalkTrace } from "../../../walks/system.ts";
 import type { Schedule } from "../../../walks/walk.ts";
 import type { ItfEvents } from "./itf-events.ts";
-import { Outcomes } from "./outcomes.ts";
+import { OutcomeCoverage } from "./outcomes.ts";
 import { concerns } from "./test-walk.ts";
 import { hasFailed, type TestedSystem } from "./tested-system.ts";
 
@@ -42,29 +42,29 @@ interface Origin {
 type NewKinds = (number | null)[];
 
 export class OutcomeWalks {
-  readonly #outcomes: Outcomes;
+  readonly #outcomes: OutcomeCoverage;
   /** By the kind of outcome. */
   readonly #origins = new Map<number, Origin[]>();
   readonly #depthMax: number;
 
   constructor(events: ItfEvents, depthMax: number) {
-    this.#outcomes = new Outcomes(events);
+    this.#outcomes = new OutcomeCoverage(events);
     this.#depthMax = depthMax;
   }
 
   /** Notes a passing path that becomes a trace. */
-  note(system: TestedSystem, path: Path<Ids>): void {
+  note(system: TestedSystem, path: WalkTrace<Ids>): void {
     const kinds = path.steps.map((step, at) => this.#outcomes.note(system, stateAt(system, path, at), step));
     this.#addOrigins(system, path, kinds);
   }
 
   /** Returns a path that covers something new or has a failure, and else null. The path must become a trace. */
-  walk(system: TestedSystem, random: Random): Path<Ids> | null {
+  walk(system: TestedSystem, random: Random): WalkTrace<Ids> | null {
     if (this.#origins.size === 0) return null;
     // Each kind of outcome gets an equal share of the walks, however rare it is.
     const { start, plan, depth, step } = random.pick(random.pick([...this.#origins.values()]));
     const empty = { start, steps: [], failure: null };
-    const prefix = new Follower(system, random).follow(empty, 0, plan.slice(0, depth));
+    const prefix = new PlanFollower(system, random).follow(empty, 0, plan.slice(0, depth));
     if (prefix.failure !== null) return prefix;
     const { path, kinds } = this.#continued(system, prefix, delaying(step, random), random);
     return path.failure !== null || this.#addOrigins(system, path, kinds) ? path : null;
@@ -72,10 +72,10 @@ export class OutcomeWalks {
 
   #continued(
     system: TestedSystem,
-    { start, steps: repeated }: Path<Ids>,
+    { start, steps: repeated }: WalkTrace<Ids>,
     schedule: Schedule,
     random: Random,
-  ): { path: Path<Ids>; kinds: NewKinds } {
+  ): { path: WalkTrace<Ids>; kinds: NewKinds } {
     const steps = [...repeated];
     const path = { start, steps, failure: null };
     const kinds: NewKinds = steps.map(() => null);
@@ -96,9 +96,9 @@ export class OutcomeWalks {
   }
 
   /** The last step has hardly changed the offers of other nodes, so this skips them. */
-  #newStep(system: TestedSystem, state: Ids, lastActor: number, random: Random): Step<Ids> | null {
+  #newStep(system: TestedSystem, state: Ids, lastActor: number, random: Random): WalkStep<Ids> | null {
     const offers = system.offers(state).filter((offer) => concerns(offer, lastActor));
-    const isWanted = (step: Step<Ids>): boolean =>
+    const isWanted = (step: WalkStep<Ids>): boolean =>
       hasFailed(step) ||
       (this.#outcomes.isNew(system, state, step) && system.check(state, step) !== "outside");
     for (const offer of random.shuffled(offers)) {
@@ -109,7 +109,7 @@ export class OutcomeWalks {
   }
 
   /** Returns whether the path has an origin. */
-  #addOrigins(system: TestedSystem, path: Path<Ids>, kinds: NewKinds): boolean {
+  #addOrigins(system: TestedSystem, path: WalkTrace<Ids>, kinds: NewKinds): boolean {
     if (kinds.every((kind) => kind === null)) return false;
     const plan: PlannedStep[] = [];
     for (const [at, step] of planOf(path.steps).entries()) {
@@ -126,7 +126,7 @@ export class OutcomeWalks {
 }
 
 /** Returns the state before the step with this index. */
-function stateAt(system: TestedSystem, { start, steps }: Path<Ids>, at: number): Ids {
+function stateAt(system: TestedSystem, { start, steps }: WalkTrace<Ids>, at: number): Ids {
   return steps[at - 1]?.to ?? system.starts[start];
 }
 

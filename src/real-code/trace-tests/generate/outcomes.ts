@@ -9,7 +9,7 @@
  */
 import { avalanche } from "../../../engine/parts/words.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
-import type { Offer, Step } from "../../../walks/system.ts";
+import type { Choice, WalkStep } from "../../../walks/system.ts";
 import type { ItfEvents } from "./itf-events.ts";
 import { type StepFacts, StepReader } from "./step-facts.ts";
 import type { TestedSystem } from "./tested-system.ts";
@@ -34,7 +34,7 @@ function bitOf(hash: number): number {
   return 1 << ((hash >>> 8) & 7);
 }
 
-export class Outcomes {
+export class OutcomeCoverage {
   /** Each entry is a kind of outcome with a pair of facts. */
   readonly #covered = new Hashes();
   /** The steps, with the values that they read, that cover nothing new. This saves most of the work. */
@@ -46,12 +46,12 @@ export class Outcomes {
   }
 
   /** Whether a step would cover something new. The step must not fail. */
-  isNew(system: TestedSystem, from: Ids, step: Step<Ids>): boolean {
+  isNew(system: TestedSystem, from: Ids, step: WalkStep<Ids>): boolean {
     return this.#uncovered(system, from, step) !== null;
   }
 
   /** Notes a step of a trace. Returns its kind of outcome if it covers something new, and else null. */
-  note(system: TestedSystem, from: Ids, step: Step<Ids>): number | null {
+  note(system: TestedSystem, from: Ids, step: WalkStep<Ids>): number | null {
     const found = this.#uncovered(system, from, step);
     if (found === null) return null;
     for (const pair of pairsOf(found)) this.#covered.add(pair);
@@ -59,7 +59,7 @@ export class Outcomes {
   }
 
   /** The code cannot refuse a fault, so a fault covers nothing. */
-  #uncovered(system: TestedSystem, from: Ids, step: Step<Ids>): StepFacts | null {
+  #uncovered(system: TestedSystem, from: Ids, step: WalkStep<Ids>): StepFacts | null {
     if (step.isFault) return null;
     const key = avalanche(keyOf(system, from, step.offer) + step.outcome);
     if (this.#known.has(key)) return null;
@@ -79,7 +79,7 @@ function pairsOf({ kind, facts }: StepFacts): number[] {
   return pairs;
 }
 
-function keyOf(system: TestedSystem, state: Ids, offer: Offer): number {
+function keyOf(system: TestedSystem, state: Ids, offer: Choice): number {
   const { parts } = system.walked.engine;
   let key = avalanche(avalanche(offer.move.ordinal + 1) + offer.content);
   for (const slot of system.variablesRead(state, offer))

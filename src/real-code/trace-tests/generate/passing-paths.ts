@@ -16,7 +16,7 @@ import { engineMemory, FILL_BETWEEN_WALKS } from "../../../walks/model-subject.t
 import { keepMessages, ModelSystem } from "../../../walks/model-system.ts";
 import { Random } from "../../../walks/random.ts";
 import { depthOfWalks } from "../../../walks/subject.ts";
-import type { Path } from "../../../walks/system.ts";
+import type { WalkTrace } from "../../../walks/system.ts";
 import type { Missed } from "../api.ts";
 import type { WalkSettings } from "../transferred.ts";
 import { coveringPaths } from "./covering-search.ts";
@@ -32,7 +32,7 @@ const COVERING_WALKS = 1000;
 /** For each numbered walk, this many look for new outcomes. Most of them find none, and never reach the code. */
 const OUTCOME_TRIES = 3;
 
-export class PassingPaths {
+export class PassingWalks {
   /** Describes the steps of the paths. */
   readonly events: ItfEvents;
   readonly #model: Model;
@@ -66,7 +66,7 @@ export class PassingPaths {
   }
 
   /** The caller must stop at a path that has a failure. */
-  *all(): Generator<Path<Ids>, Missed> {
+  *all(): Generator<WalkTrace<Ids>, Missed> {
     const targets = new Targets(this.#system, this.#settings.triedActions ?? []);
     const outcomes = new OutcomeWalks(this.events, depthOfWalks(this.#options));
     for (const path of this.#forTargets(targets)) {
@@ -80,7 +80,7 @@ export class PassingPaths {
     return targets.missed;
   }
 
-  *#forTargets(targets: Targets): Generator<Path<Ids>> {
+  *#forTargets(targets: Targets): Generator<WalkTrace<Ids>> {
     const { walkCount } = this.#settings;
     for (let number = 0; number < walkCount; number++) {
       const path = this.#walk(number);
@@ -95,7 +95,7 @@ export class PassingPaths {
   }
 
   /** The code may be slow, so these paths are at most as many as the numbered walks. */
-  *#forOutcomes(outcomes: OutcomeWalks): Generator<Path<Ids>> {
+  *#forOutcomes(outcomes: OutcomeWalks): Generator<WalkTrace<Ids>> {
     const { walkCount, seed } = this.#settings;
     for (let number = 1, left = walkCount; number <= OUTCOME_TRIES * walkCount && left > 0; number++) {
       const path = outcomes.walk(this.roomySystem(), new Random(seed, -number));
@@ -105,7 +105,7 @@ export class PassingPaths {
     }
   }
 
-  #walk(number: number): Path<Ids> {
+  #walk(number: number): WalkTrace<Ids> {
     return testWalk(this.roomySystem(), new Random(this.#settings.seed, number), depthOfWalks(this.#options));
   }
 

@@ -6,9 +6,9 @@ import { recordFields, same } from "../../../report/itf.ts";
 import type { StateVariable } from "../../../spec/state/state-variable.ts";
 import { nameOfId } from "../../../spec/values/ids.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
-import type { Step } from "../../../walks/system.ts";
+import type { WalkStep } from "../../../walks/system.ts";
 import type { ItfEvent } from "../transferred.ts";
-import { comparisons, Facts, type Parties, roleOf } from "./facts.ts";
+import { comparisons, GuardFacts, type Parties, roleOf } from "./facts.ts";
 import type { ItfEvents } from "./itf-events.ts";
 import type { TestedSystem } from "./tested-system.ts";
 
@@ -30,14 +30,14 @@ export class StepReader {
     this.#events = events;
   }
 
-  factsOf(system: TestedSystem, from: Ids, step: Step<Ids>): StepFacts {
+  factsOf(system: TestedSystem, from: Ids, step: WalkStep<Ids>): StepFacts {
     const event = this.#events.eventOf(system, from, step);
     const parties = partiesOf(event, system.nodes);
-    const given = new Facts("", event.received.at(0) ?? event.arguments, parties);
+    const given = new GuardFacts("", event.received.at(0) ?? event.arguments, parties);
     const read = system.variablesRead(from, step.offer).flatMap((slot) => {
       const variable = variableAt(system, slot);
       const owners = variable.ownerIds(slot).map((id) => roleOf(nameOfId(id), parties));
-      const facts = new Facts(`${variable.name}[${owners}]`, this.#valueAt(system, from, slot), parties);
+      const facts = new GuardFacts(`${variable.name}[${owners}]`, this.#valueAt(system, from, slot), parties);
       return [...facts.hashes, ...comparisons(given, facts)];
     });
     const words = [...this.#changedFields(system, from, step), ...event.sent.map(typeOf)];
@@ -45,7 +45,7 @@ export class StepReader {
     return { kind, facts: [...given.hashes, ...read] };
   }
 
-  #changedFields(system: TestedSystem, from: Ids, { effect, to }: Step<Ids>): string[] {
+  #changedFields(system: TestedSystem, from: Ids, { effect, to }: WalkStep<Ids>): string[] {
     const changed = effect?.variables.filter((slot) => from[slot] !== to[slot]) ?? [];
     return changed.flatMap((slot) => {
       const { name } = variableAt(system, slot);

@@ -3,7 +3,7 @@
 import type { Parts, Stepper, Successor } from "../../../engine/step/stepper.ts";
 import { RuleError } from "../../../spec/errors.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
-import type { Step } from "../../../walks/system.ts";
+import type { WalkStep } from "../../../walks/system.ts";
 import type { TestedSystem } from "./tested-system.ts";
 
 export function valuesOf({ walked }: TestedSystem, state: Ids): Parts {
@@ -12,7 +12,12 @@ export function valuesOf({ walked }: TestedSystem, state: Ids): Parts {
 }
 
 /** The step must be enabled. Throws a RuleError if the action now gives another state. */
-export function successorOf(stepper: Stepper, system: TestedSystem, from: Ids, step: Step<Ids>): Successor {
+export function successorOf(
+  stepper: Stepper,
+  system: TestedSystem,
+  from: Ids,
+  step: WalkStep<Ids>,
+): Successor {
   const instance = system.instanceOf(step.offer);
   const after = valuesOf(system, step.to);
   const { successors } = stepper.expandBy(instance, system.messageOf(step.offer), valuesOf(system, from));

@@ -1,7 +1,7 @@
 /** The actions, goals and guards that the traces have yet to cover. */
 import type { Check } from "../../../engine/properties/check.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
-import type { Path, Step } from "../../../walks/system.ts";
+import type { WalkStep, WalkTrace } from "../../../walks/system.ts";
 import type { Missed } from "../api.ts";
 import { isDisabled, type TestedSystem } from "./tested-system.ts";
 
@@ -25,7 +25,7 @@ export class Targets {
   }
 
   /** Notes a path, and returns whether it covers something new. */
-  notePath(system: TestedSystem, { start, steps }: Path<Ids>): boolean {
+  notePath(system: TestedSystem, { start, steps }: WalkTrace<Ids>): boolean {
     let isNew = this.noteState(system, system.starts[start]);
     for (const step of steps) {
       if (this.noteAction(step)) isNew = true;
@@ -34,7 +34,7 @@ export class Targets {
     return isNew;
   }
 
-  noteAction(step: Step<Ids>): boolean {
+  noteAction(step: WalkStep<Ids>): boolean {
     return (isDisabled(step) ? this.#guards : this.#actions).delete(step.offer.move.words[0]);
   }
 

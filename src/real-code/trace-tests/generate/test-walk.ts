@@ -2,7 +2,7 @@
 import type { Ids } from "../../../walks/model-steps.ts";
 import type { Random } from "../../../walks/random.ts";
 import { drawSchedule, UniformSchedule } from "../../../walks/schedule.ts";
-import { NO_NODE, type Offer, type Path, type Step } from "../../../walks/system.ts";
+import { type Choice, NO_NODE, type WalkStep, type WalkTrace } from "../../../walks/system.ts";
 import { walk } from "../../../walks/walk.ts";
 import { actorOf, type TestedSystem } from "./tested-system.ts";
 
@@ -15,7 +15,7 @@ const IDLE_SHARES = [0.05, 0.2, 0.2, 1];
  */
 const PART_OF_OTHERS = 0.125;
 
-export function testWalk(system: TestedSystem, random: Random, depthMax: number): Path<Ids> {
+export function testWalk(system: TestedSystem, random: Random, depthMax: number): WalkTrace<Ids> {
   const start = random.below(system.starts.length);
   const empty = { start, steps: [], failure: system.walked.startFailures[start] };
   if (empty.failure !== null) return empty;
@@ -26,15 +26,15 @@ export function testWalk(system: TestedSystem, random: Random, depthMax: number)
   return path.failure === null ? withIdleSteps(system, path, random) : path;
 }
 
-function withIdleSteps(system: TestedSystem, path: Path<Ids>, random: Random): Path<Ids> {
+function withIdleSteps(system: TestedSystem, path: WalkTrace<Ids>, random: Random): WalkTrace<Ids> {
   const share = random.pick(IDLE_SHARES);
-  const idleSteps = (state: Ids, lastActor: number): Step<Ids>[] =>
+  const idleSteps = (state: Ids, lastActor: number): WalkStep<Ids>[] =>
     system
       .offers(state)
       .filter((offer) => random.chance(concerns(offer, lastActor) ? share : share * PART_OF_OTHERS))
       .flatMap((offer) => system.steps(state, offer))
       .filter((step) => step.to === state);
-  const steps: Step<Ids>[] = [];
+  const steps: WalkStep<Ids>[] = [];
   const first = system.starts[path.start];
   for (const step of [null, ...path.steps]) {
     if (step !== null) steps.push(step);
@@ -49,7 +49,7 @@ function withIdleSteps(system: TestedSystem, path: Path<Ids>, random: Random): P
 }
 
 /** Whether an offer is of the last actor, or delivers one of its messages. */
-export function concerns({ move }: Offer, lastActor: number): boolean {
+export function concerns({ move }: Choice, lastActor: number): boolean {
   const actor = actorOf(move);
   return lastActor === NO_NODE || actor === NO_NODE || actor === lastActor || move.from === lastActor;
 }

@@ -11,12 +11,12 @@ import type { RunInfo } from "../../../report/run-info.ts";
 import { didYouMean } from "../../../spec/did-you-mean.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import type { TraceRequest } from "../transferred.ts";
-import { PassingPaths } from "./passing-paths.ts";
+import { PassingWalks } from "./passing-paths.ts";
 
 export interface TestedModel {
   readonly model: Model;
   readonly run: RunInfo;
-  readonly paths: PassingPaths;
+  readonly paths: PassingWalks;
 }
 
 /** The spec stays loaded until the thread's job ends. */
@@ -32,7 +32,7 @@ export async function loadTestedModel({ spec, options, settings }: TraceRequest)
   for (const name of settings.triedActions ?? []) refuseUntriable(model, name);
   const run = runInfo(loaded, model, parameters, options);
   useNotation(run.declared);
-  const paths = withSpecErrors(() => new PassingPaths(model, options.search, settings));
+  const paths = withSpecErrors(() => new PassingWalks(model, options.search, settings));
   if (paths.system.starts.length === 0)
     throw new UserError(
       EXIT.spec,

@@ -15,24 +15,24 @@ import { isRestart } from "../../../spec/faults/kinds.ts";
 import { restartsBlindly } from "../../../spec/faults/restart.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
 import type { ModelSystem } from "../../../walks/model-system.ts";
-import type { Checked, Move, Offer, Step, System } from "../../../walks/system.ts";
+import type { ActionInstance, Checked, Choice, System, WalkStep } from "../../../walks/system.ts";
 import type { WalkSettings } from "../transferred.ts";
 
 /** Returns the node that takes a move, as far as its arguments show. */
-export function actorOf({ role, from, to }: Move): number {
+export function actorOf({ role, from, to }: ActionInstance): number {
   return role === "delivery" ? to : from;
 }
 
-interface DisabledStep extends Step<Ids> {
+interface DisabledStep extends WalkStep<Ids> {
   readonly isDisabled: true;
 }
 
-export function isDisabled(step: Step<Ids>): boolean {
+export function isDisabled(step: WalkStep<Ids>): boolean {
   return "isDisabled" in step;
 }
 
 /** Whether the action has thrown, or has violated a step property without a change. Such a step has no event. */
-export function hasFailed(step: Step<Ids>): boolean {
+export function hasFailed(step: WalkStep<Ids>): boolean {
   return step.effect === undefined && !isDisabled(step);
 }
 
@@ -40,7 +40,7 @@ export class TestedSystem implements System<Ids> {
   /** The same model without the idle steps. */
   readonly walked: ModelSystem;
   readonly nodes: readonly string[];
-  readonly moves: readonly Move[];
+  readonly moves: readonly ActionInstance[];
   readonly starts: readonly Ids[];
   readonly #triedActions: WalkSettings["triedActions"];
 
@@ -52,15 +52,15 @@ export class TestedSystem implements System<Ids> {
     this.#triedActions = triedActions;
   }
 
-  offersOf(state: Ids, move: Move): readonly Offer[] {
+  offersOf(state: Ids, move: ActionInstance): readonly Choice[] {
     return this.walked.offersOf(state, move);
   }
 
-  offers(state: Ids): Offer[] {
+  offers(state: Ids): Choice[] {
     return this.walked.offers(state);
   }
 
-  steps(state: Ids, offer: Offer): readonly Step<Ids>[] {
+  steps(state: Ids, offer: Choice): readonly WalkStep<Ids>[] {
     const steps = [...this.walked.steps(state, offer)];
     // A step that stays in its state has failed. `check` reports it.
     if (steps.at(-1)?.to === state) return steps;
@@ -83,7 +83,7 @@ export class TestedSystem implements System<Ids> {
     return steps;
   }
 
-  check(from: Ids, step: Step<Ids>): Checked {
+  check(from: Ids, step: WalkStep<Ids>): Checked {
     const isStuttering = step.to === from && step.effect !== undefined;
     return isStuttering || isDisabled(step) ? "inside" : this.walked.check(from, step);
   }
@@ -93,18 +93,18 @@ export class TestedSystem implements System<Ids> {
     return null;
   }
 
-  instanceOf({ move }: Offer): Instance {
+  instanceOf({ move }: Choice): Instance {
     return this.walked.engine.transitions.instances[move.ordinal];
   }
 
   /** Returns the message of an offer, or null. */
-  messageOf(offer: Offer): unknown {
+  messageOf(offer: Choice): unknown {
     const { parts } = this.walked.engine;
     return offer.message < 0 ? null : parts.message(parts.kindAt[this.instanceOf(offer).slot], offer.message);
   }
 
   /** Returns the slots that an offer reads in a state, apart from networks and budgets. */
-  variablesRead(state: Ids, offer: Offer): number[] {
+  variablesRead(state: Ids, offer: Choice): number[] {
     const { transitions, parts, model } = this.walked.engine;
     return this.#evaluated(state, offer).slots.filter(
       (slot) => transitions.isBudget[slot] !== 1 && model.variables[parts.kindAt[slot]].network === null,
@@ -112,7 +112,7 @@ export class TestedSystem implements System<Ids> {
   }
 
   /** The offer must be disabled. The user's code knows no bound, budget or outage, so these must not be the reason. */
-  #isTried(state: Ids, offer: Offer): boolean {
+  #isTried(state: Ids, offer: Choice): boolean {
     if (this.#triedActions === null) return false;
     const instance = this.instanceOf(offer);
     const { name, fault, isStandardFault, isHindered } = instance.action;
@@ -125,7 +125,7 @@ export class TestedSystem implements System<Ids> {
   }
 
   /** Whether the evaluation has hit a bound, or has read a budget that is used up. */
-  #mayBeLimited(state: Ids, offer: Offer): boolean {
+  #mayBeLimited(state: Ids, offer: Choice): boolean {
     const { transitions, parts } = this.walked.engine;
     const { slots, hasHitBound } = this.#evaluated(state, offer);
     const isUsedUp = (slot: number): boolean =>
@@ -133,7 +133,7 @@ export class TestedSystem implements System<Ids> {
     return hasHitBound || slots.some(isUsedUp);
   }
 
-  #evaluated(state: Ids, offer: Offer): { slots: number[]; hasHitBound: boolean } {
+  #evaluated(state: Ids, offer: Choice): { slots: number[]; hasHitBound: boolean } {
     const { transitions } = this.walked.engine;
     const row = transitions.evaluate(this.instanceOf(offer), offer.message, state);
     const { rows } = transitions.trees;

@@ -2,9 +2,9 @@
 import { specScope } from "../../../base/spec-scope.ts";
 import { guideOf, pathOfGuide } from "../../../walks/guide.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
-import { Follower, planOf } from "../../../walks/plan.ts";
+import { PlanFollower, planOf } from "../../../walks/plan.ts";
 import { Random } from "../../../walks/random.ts";
-import type { Path } from "../../../walks/system.ts";
+import type { WalkTrace } from "../../../walks/system.ts";
 import type { Missed } from "../api.ts";
 import type { ItfTrace, TraceBatch, TraceRequest } from "../transferred.ts";
 import { failedPathError } from "./failed-path.ts";
@@ -15,7 +15,7 @@ import { loadTestedModel, type TestedModel, withSpecErrors } from "./tested-mode
 const BATCH_STEPS = 2000;
 
 interface OpenModel extends TestedModel {
-  readonly remaining: Generator<Path<Ids>, Missed>;
+  readonly remaining: Generator<WalkTrace<Ids>, Missed>;
   readonly states: ItfStates;
 }
 
@@ -58,12 +58,12 @@ export function traceWithout(guide: string, removed: readonly number[]): ItfTrac
     if (whole === null) return null;
     const gone = new Set(removed);
     const plan = planOf(whole.steps.filter((_, at) => !gone.has(at)));
-    const path = new Follower(system, new Random(0, 0)).follow(whole, 0, plan);
+    const path = new PlanFollower(system, new Random(0, 0)).follow(whole, 0, plan);
     return path.failure === null ? traceAlong(current, path) : null;
   });
 }
 
-function traceAlong({ paths: { system, events }, states }: OpenModel, path: Path<Ids>): ItfTrace {
+function traceAlong({ paths: { system, events }, states }: OpenModel, path: WalkTrace<Ids>): ItfTrace {
   const ids = [system.starts[path.start], ...path.steps.map(({ to }) => to)];
   return {
     guide: guideOf(system, path),

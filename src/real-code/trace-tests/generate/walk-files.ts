@@ -11,7 +11,7 @@ import { itfOfWalk } from "../../../report/formats/itf-trace.ts";
 import { scriptFile } from "../../../report/formats/script.ts";
 import type { RunInfo } from "../../../report/run-info.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
-import type { Path } from "../../../walks/system.ts";
+import type { WalkTrace } from "../../../walks/system.ts";
 import type { Missed } from "../api.ts";
 import type { TraceRequest } from "../transferred.ts";
 import { walkFile } from "../walk-settings.ts";
@@ -72,7 +72,7 @@ function removeWalks(targets: readonly WalkTarget[]): void {
       attempt(`cannot remove the walk ${walk}`, () => removeReport({ file: walk, inputs }));
 }
 
-function stepsAlong(stepper: Stepper, system: TestedSystem, { start, steps }: Path<Ids>): TraceStep[] {
+function stepsAlong(stepper: Stepper, system: TestedSystem, { start, steps }: WalkTrace<Ids>): TraceStep[] {
   const first = system.starts[start];
   const later = steps.map((step, at): TraceStep => {
     const made = successorOf(stepper, system, steps[at - 1]?.to ?? first, step);

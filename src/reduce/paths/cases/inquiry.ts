@@ -1,6 +1,6 @@
 /** Answers the questions about one case, under one choice of precisions. */
 import type { Ids } from "../../../walks/model-steps.ts";
-import type { Path } from "../../../walks/system.ts";
+import type { WalkTrace } from "../../../walks/system.ts";
 import type { Abstraction } from "../abstraction.ts";
 import { Detours } from "../confirm/detours.ts";
 import { Follower } from "../confirm/follow.ts";
@@ -43,7 +43,7 @@ export interface Means {
 }
 
 /** "refuted": no behaviour of the case answers the question with yes. */
-type Verdict = "refuted" | { readonly path: Path<Ids> } | { readonly fields: readonly number[] };
+type Verdict = "refuted" | { readonly path: WalkTrace<Ids> } | { readonly fields: readonly number[] };
 
 interface Candidate {
   readonly key: string;
@@ -128,7 +128,7 @@ export class Inquiry {
     return this.#means.realWith([...this.#job.settled, ...this.#violations.map(({ name }) => name)]);
   }
 
-  #noteFailure({ start, steps, failure }: Path<Ids>): void {
+  #noteFailure({ start, steps, failure }: WalkTrace<Ids>): void {
     if (failure !== null) this.#violations.push({ name: failure, start, route: routeOf(steps) });
   }
 

@@ -3,7 +3,7 @@
  * a queue, or use a message twice. This one takes any real step that keeps each node on the vertices of its path.
  */
 import type { Ids } from "../../../walks/model-steps.ts";
-import type { Path, Step } from "../../../walks/system.ts";
+import type { WalkStep, WalkTrace } from "../../../walks/system.ts";
 import type { Paths } from "../formula/models.ts";
 import type { Graph } from "../graph/graph.ts";
 import type { Question } from "../questions.ts";
@@ -34,7 +34,7 @@ export class Detours {
   }
 
   /** Returns a path that ends with any failure, or with evidence for the question; null if it finds none. */
-  search(start: number, question: Question): Path<Ids> | null {
+  search(start: number, question: Question): WalkTrace<Ids> | null {
     const { system } = this.#real;
     const queue = new RankedQueue<State>();
     queue.push({ ids: system.starts[start], positions: this.#paths.map(() => 0), last: null }, 0);
@@ -53,7 +53,7 @@ export class Detours {
     return null;
   }
 
-  *#stepsFrom(state: Ids): Generator<Step<Ids>> {
+  *#stepsFrom(state: Ids): Generator<WalkStep<Ids>> {
     const { system } = this.#real;
     for (const offer of system.offers(state)) {
       this.#work.add(COST.realStep);

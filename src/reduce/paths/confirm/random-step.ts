@@ -2,7 +2,7 @@
 import type { Ids } from "../../../walks/model-steps.ts";
 import type { ModelSystem } from "../../../walks/model-system.ts";
 import type { Random } from "../../../walks/random.ts";
-import type { Step } from "../../../walks/system.ts";
+import type { WalkStep } from "../../../walks/system.ts";
 
 /** Timeouts and faults undo progress, and heartbeats make none. So a walk usually passes such a step over. */
 const CHANCE = { disruption: 0.03, sending: 0.2 };
@@ -12,10 +12,10 @@ export function randomStep(
   system: ModelSystem,
   state: Ids,
   random: Random,
-  isAllowed: (step: Step<Ids>) => boolean,
-): Step<Ids> | null {
+  isAllowed: (step: WalkStep<Ids>) => boolean,
+): WalkStep<Ids> | null {
   const offers = system.offers(state);
-  let passedOver: Step<Ids> | null = null;
+  let passedOver: WalkStep<Ids> | null = null;
   system.makeRoom();
   while (offers.length > 0) {
     const at = random.below(offers.length);
@@ -30,7 +30,7 @@ export function randomStep(
   return passedOver;
 }
 
-function chanceOf({ effect, offer, isFault }: Step<Ids>): number {
+function chanceOf({ effect, offer, isFault }: WalkStep<Ids>): number {
   if (effect === undefined) return 1;
   if (isFault || effect.passesBound) return CHANCE.disruption;
   return offer.message < 0 && effect.variables.length === 0 ? CHANCE.sending : 1;

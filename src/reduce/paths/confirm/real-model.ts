@@ -7,7 +7,7 @@ import { ROW } from "../../../engine/evaluation/evaluation-tree.ts";
 import type { WorkerContext } from "../../../search/context.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
 import type { ModelSystem } from "../../../walks/model-system.ts";
-import type { Checked, Offer, Path, Step } from "../../../walks/system.ts";
+import type { Checked, Choice, WalkStep, WalkTrace } from "../../../walks/system.ts";
 import { ABSENT, PairMap } from "../../sets/tables.ts";
 import { goalsOf, systemFor } from "../../sets/traces.ts";
 import type { Abstraction } from "../abstraction.ts";
@@ -17,13 +17,13 @@ import type { Question } from "../questions.ts";
 /** The steps of a path from its initial state, in a form that means the same in every worker. */
 export type Route = readonly (readonly [move: number, messageHash: number, outcome: number])[];
 
-export function routeOf(steps: readonly Step<Ids>[]): Route {
+export function routeOf(steps: readonly WalkStep<Ids>[]): Route {
   return steps.map(({ offer, outcome }) => [offer.move.ordinal, offer.content, outcome]);
 }
 
 /** Takes the steps of a route, up to its first failure. */
-export function pathOf(system: ModelSystem, start: number, route: Route): Path<Ids> {
-  const steps: Step<Ids>[] = [];
+export function pathOf(system: ModelSystem, start: number, route: Route): WalkTrace<Ids> {
+  const steps: WalkStep<Ids>[] = [];
   let state = system.starts[start];
   let failure = system.startFailures[start];
   for (const [move, messageHash, outcome] of route) {
@@ -74,7 +74,7 @@ export class RealModel {
     return steps.messageOn(link, this.#translate(layout.engine.parts.messageKindAt(link), message));
   }
 
-  sentBy(abstraction: Abstraction, { effect }: Step<Ids>): Message[] {
+  sentBy(abstraction: Abstraction, { effect }: WalkStep<Ids>): Message[] {
     const { sends = [] } = effect ?? {};
     return sends.flatMap((link, at) =>
       at % 2 === 0 ? this.messageOn(abstraction, link, sends[at + 1]) : [],
@@ -82,17 +82,17 @@ export class RealModel {
   }
 
   /** Whether a step loses or duplicates a message. The graphs have no such steps. */
-  isTransport({ offer }: Step<Ids>): boolean {
+  isTransport({ offer }: WalkStep<Ids>): boolean {
     return this.system.engine.model.actions[offer.move.kind].transport !== null;
   }
 
   /** Returns the index of the budget that a step spends, unless a network spends it; else -1. */
-  budgetOf({ layout }: Abstraction, from: Ids, step: Step<Ids>): number {
+  budgetOf({ layout }: Abstraction, from: Ids, step: WalkStep<Ids>): number {
     return this.isTransport(step) ? -1 : layout.budgetSlots.findIndex((slot) => from[slot] !== step.to[slot]);
   }
 
   /** Whether the evaluation of an offer reads a slot. */
-  reads(state: Ids, { move, message }: Offer, slot: number): boolean {
+  reads(state: Ids, { move, message }: Choice, slot: number): boolean {
     const { transitions } = this.system.engine;
     const row = transitions.evaluate(transitions.instances[move.ordinal], message, state);
     const { rows } = transitions.trees;
@@ -112,7 +112,7 @@ export class RealModel {
     const { checks } = system.engine;
     system.makeRoom();
     if ("check" in question) return checks.some(checks.all[question.check.ordinal], state) === true;
-    const isPossible = ({ move, message }: Offer): boolean =>
+    const isPossible = ({ move, message }: Choice): boolean =>
       system.evaluations
         .of(state, move, message)
         .outcomes.some((one) => system.apply(state, one, this.#scratch));

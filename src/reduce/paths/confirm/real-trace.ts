@@ -4,7 +4,7 @@
  */
 import { EMPTY_LINK } from "../../../engine/parts/part-values.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
-import type { Path, Step } from "../../../walks/system.ts";
+import type { WalkStep, WalkTrace } from "../../../walks/system.ts";
 import type { Graph } from "../graph/graph.ts";
 import { type Message, NO_BUDGET } from "../local/calls.ts";
 import { BUDGETS } from "../local/layout.ts";
@@ -29,7 +29,7 @@ interface Script {
 /** A real state, with the way to it. */
 export interface Reached {
   readonly ids: Ids;
-  readonly last: { readonly from: Reached; readonly step: Step<Ids> } | null;
+  readonly last: { readonly from: Reached; readonly step: WalkStep<Ids> } | null;
 }
 
 interface State extends Reached {
@@ -76,9 +76,9 @@ export class RealTrace {
   }
 
   /** Returns a path that ends with any failure, or with evidence for the question; null if it finds none. */
-  search(start: number, question: Question): Path<Ids> | null {
+  search(start: number, question: Question): WalkTrace<Ids> | null {
     const { system } = this.#real;
-    const pathTo = (state: State, failure: string | null): Path<Ids> => ({
+    const pathTo = (state: State, failure: string | null): WalkTrace<Ids> => ({
       start,
       steps: stepsTo(state),
       failure,
@@ -124,7 +124,7 @@ export class RealTrace {
   }
 
   /** Returns null if the step leaves the script, or does nothing for it. */
-  #doneAfter({ ids, done }: State, step: Step<Ids>): readonly number[] | null {
+  #doneAfter({ ids, done }: State, step: WalkStep<Ids>): readonly number[] | null {
     const { abstraction } = this.#graph;
     const actor = abstraction.subject.actors[step.offer.move.ordinal].index;
     const budget = this.#real.budgetOf(abstraction, ids, step);
@@ -142,7 +142,7 @@ export class RealTrace {
   }
 
   /** Whether a step sends a needed message, or takes one that may block a queue. */
-  #helpsNetwork(ids: Ids, step: Step<Ids>): boolean {
+  #helpsNetwork(ids: Ids, step: WalkStep<Ids>): boolean {
     const { system } = this.#real;
     const { sends = [], writes = [] } = step.effect ?? {};
     for (let at = 0; at < sends.length; at += 2)
@@ -185,8 +185,8 @@ export class RealTrace {
   }
 }
 
-export function stepsTo(end: Reached): Step<Ids>[] {
-  const steps: Step<Ids>[] = [];
+export function stepsTo(end: Reached): WalkStep<Ids>[] {
+  const steps: WalkStep<Ids>[] = [];
   for (let { last } = end; last !== null; last = last.from.last) steps.unshift(last.step);
   return steps;
 }

@@ -7,7 +7,7 @@
 import { cached } from "../../../base/maps.ts";
 import { ignores } from "../../../engine/evaluation/evaluate-spec.ts";
 import { Recorder } from "../../../engine/evaluation/observe.ts";
-import type { Link } from "../../../engine/ignore/ignored.ts";
+import type { FilteredLink } from "../../../engine/ignore/ignored.ts";
 import type { Message } from "../local/calls.ts";
 import { Refinement } from "../local/fields.ts";
 import { BUDGETS, type Layout } from "../local/layout.ts";
@@ -19,7 +19,7 @@ import { COST, type Work } from "../work.ts";
 import type { Graph, Vertex } from "./graph.ts";
 
 interface Test extends Memoized<{ readonly isIgnored: boolean }> {
-  readonly link: Link;
+  readonly link: FilteredLink;
 }
 
 export class IgnoreTests {
@@ -64,7 +64,7 @@ export class IgnoreTests {
     );
   }
 
-  #evaluate(link: Link, message: Message, valueAt: ValueAt): Evaluation<{ isIgnored: boolean }> {
+  #evaluate(link: FilteredLink, message: Message, valueAt: ValueAt): Evaluation<{ isIgnored: boolean }> {
     const layout = this.#layout;
     const { engine, evaluator, blankState } = this.#subject;
     const state = blankState.slice();

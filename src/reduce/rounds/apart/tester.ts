@@ -9,15 +9,15 @@ import type { SearchOptions } from "../../../search/options.ts";
 import type { Erasure } from "../../../spec/faults/outages.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import { engineMemory } from "../../../walks/model-subject.ts";
-import { Growth } from "../../advice/growth.ts";
+import { EndlessGrowth } from "../../advice/growth.ts";
 import { Slowness } from "../../advice/slowness.ts";
 import { BoxSpace, STATE_SLOTS } from "../../sets/box-space.ts";
 import { Components } from "../../sets/components.ts";
 import { Locality } from "../../sets/locality.ts";
-import { Clock } from "../clock.ts";
-import { ActionTests, type Assumed } from "../renumbering/action-tests.ts";
-import { Frame, supposed } from "../renumbering/frame.ts";
-import type { Case } from "../renumbering/patterns.ts";
+import { RoundFunctions } from "../clock.ts";
+import { ActionTests, type AssumedReads } from "../renumbering/action-tests.ts";
+import { RenumberingContext, supposed } from "../renumbering/frame.ts";
+import type { CallWithRecord } from "../renumbering/patterns.ts";
 
 /** A case with encoded values in place of the ids of one engine. */
 export interface SentCase {
@@ -25,12 +25,12 @@ export interface SentCase {
   readonly slot: number;
   readonly record: Uint8Array;
   readonly message: Uint8Array | null;
-  readonly assumed: Assumed;
+  readonly assumed: AssumedReads;
   /** See outages.ts. */
   readonly erasesOutages: boolean;
 }
 
-export function sentCase({ model, parts }: Engine, one: Case, assumed: Assumed): SentCase {
+export function sentCase({ model, parts }: Engine, one: CallWithRecord, assumed: AssumedReads): SentCase {
   const { variable, network } = model.roundsDefinition!;
   const encoded = (value: unknown): Uint8Array => parts.codec.encode(value).slice();
   return {
@@ -45,7 +45,7 @@ export function sentCase({ model, parts }: Engine, one: Case, assumed: Assumed):
 
 export class Tester {
   readonly #engine: Engine;
-  readonly #clock: Clock;
+  readonly #clock: RoundFunctions;
   readonly #tests: ActionTests;
 
   constructor(model: Model, given: SearchOptions) {
@@ -57,14 +57,14 @@ export class Tester {
     const starts = initialStates(engine);
     const components = new Components(model);
     const watchers = {
-      growth: new Growth(model, options),
+      growth: new EndlessGrowth(model, options),
       slowness: new Slowness(engine, () => {}),
       propertyReads: null,
     };
     const space = new BoxSpace(engine, components, new Locality(engine, components), starts[0], watchers);
     this.#engine = engine;
-    this.#clock = new Clock(engine, definition);
-    const frame = new Frame(space, this.#clock, {
+    this.#clock = new RoundFunctions(engine, definition);
+    const frame = new RenumberingContext(space, this.#clock, {
       definition: definition.renumber!,
       starts,
     });
@@ -91,7 +91,7 @@ export class Tester {
     return isConfirmed === true && erasure.objection === null && this.#clock.fieldsRead === fieldsRead;
   }
 
-  #caseOf({ instance, slot, record, message }: SentCase): Case {
+  #caseOf({ instance, slot, record, message }: SentCase): CallWithRecord {
     const { parts, transitions } = this.#engine;
     const { variable, network } = this.#clock;
     return {

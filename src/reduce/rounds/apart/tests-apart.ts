@@ -8,8 +8,8 @@ import { ObjectionError } from "../../../engine/objections/objection-error.ts";
 import { stopTraits } from "../../../engine/stop.ts";
 import { CONTROL } from "../../../engine/store/memory.ts";
 import type { WorkerContext } from "../../../search/context.ts";
-import type { Assumed, TestTaker } from "../renumbering/action-tests.ts";
-import type { Case } from "../renumbering/patterns.ts";
+import type { AssumedReads, TestTaker } from "../renumbering/action-tests.ts";
+import type { CallWithRecord } from "../renumbering/patterns.ts";
 import { SecondWorker } from "./second-worker.ts";
 import { sentCase, Tester } from "./tester.ts";
 
@@ -30,11 +30,11 @@ export class TestsApart implements TestTaker {
     this.#second = new SecondWorker(context.control);
   }
 
-  keep({ instance }: Case): void {
+  keep({ instance }: CallWithRecord): void {
     this.#kept.add(instance.action.ordinal);
   }
 
-  takes(one: Case, assumed: Assumed): boolean {
+  takes(one: CallWithRecord, assumed: AssumedReads): boolean {
     const { engine, options, reporter } = this.#context;
     if (!options.plan.usesTester || this.#kept.has(one.instance.action.ordinal)) return false;
     if (this.#caseCount++ < (options.ownTestsMax ?? OWN_TESTS)) return false;

@@ -5,7 +5,7 @@ import { cached } from "../../../base/maps.ts";
 import { Renaming } from "../../../engine/symmetry/renamings.ts";
 import type { BoxSpace } from "../../sets/box-space.ts";
 import { FIRST_NODE } from "../../sets/components.ts";
-import type { Box, Mapping } from "../../sets/local-sets.ts";
+import type { Box, LocalFunction } from "../../sets/local-sets.ts";
 import { ABSENT, PairMap } from "../../sets/tables.ts";
 
 export function hasInterchangeableNodes({ engine, sets }: BoxSpace): boolean {
@@ -20,7 +20,7 @@ export class BoxRenamings {
   readonly #sortings = new Map<number, Renaming>();
   // These three are keyed by the rank of a renaming.
   readonly #renamings = new Map<number, Renaming>();
-  readonly #mappings = new Map<number, readonly Mapping[]>();
+  readonly #mappings = new Map<number, readonly LocalFunction[]>();
   readonly #locals = new PairMap();
 
   constructor(space: BoxSpace) {

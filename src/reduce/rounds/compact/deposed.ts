@@ -6,11 +6,11 @@
 
 import { cached } from "../../../base/maps.ts";
 import type { Check } from "../../../engine/properties/check.ts";
-import type { Cell } from "../../sets/components.ts";
+import type { ComponentSlot } from "../../sets/components.ts";
 import { hasField } from "../../sets/field-mask.ts";
 import type { Box } from "../../sets/local-sets.ts";
 import { AssumptionChanged } from "../../sets/locality.ts";
-import type { Frame } from "../renumbering/frame.ts";
+import type { RenumberingContext } from "../renumbering/frame.ts";
 import { LAGGING, OPEN } from "../renumbering/numbers.ts";
 
 /** The facts about lagging nodes that a compact search has learned. The search starts again when a fact changes. */
@@ -21,13 +21,13 @@ export interface LagFacts {
 }
 
 export class Deposed {
-  readonly #frame: Frame;
+  readonly #frame: RenumberingContext;
   readonly #facts: LagFacts;
-  readonly #cells: readonly Cell[];
+  readonly #cells: readonly ComponentSlot[];
   /** By set: the round whose closing deposes one of its members; empty if there is none. */
   readonly #deposingRounds = new Map<number, readonly number[]>();
 
-  constructor(frame: Frame, facts: LagFacts) {
+  constructor(frame: RenumberingContext, facts: LagFacts) {
     this.#frame = frame;
     this.#facts = facts;
     this.#cells = frame.clock.variable.slots.map((slot) => frame.space.sets.components.cellAt[slot]);
@@ -54,7 +54,7 @@ export class Deposed {
     throw new AssumptionChanged();
   }
 
-  #deposingRoundsOf(set: number, cell: Cell): readonly number[] {
+  #deposingRoundsOf(set: number, cell: ComponentSlot): readonly number[] {
     return cached(this.#deposingRounds, set, () => {
       const { space, clock } = this.#frame;
       const deposed = space.sets.sets

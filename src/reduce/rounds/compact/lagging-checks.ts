@@ -10,39 +10,39 @@
 import { cached } from "../../../base/maps.ts";
 import type { ObjectionError } from "../../../engine/objections/objection-error.ts";
 import type { Check, CheckInstance } from "../../../engine/properties/check.ts";
-import type { AskedCheck, CheckAnswer, Path } from "../../../engine/properties/checks.ts";
+import type { AnswerWithReads, AskedCheck, CheckAnswer } from "../../../engine/properties/checks.ts";
 import { breaksRounds } from "../../reduce-off.ts";
 import { isAll, maskOf, overlaps } from "../../sets/field-mask.ts";
-import type { View } from "../../sets/local-sets.ts";
+import type { SlotView } from "../../sets/local-sets.ts";
 import { AssumptionChanged } from "../../sets/locality.ts";
 import type { Relaxation } from "../relaxed/relaxation.ts";
-import type { Frame } from "../renumbering/frame.ts";
+import type { RenumberingContext } from "../renumbering/frame.ts";
 import { ascending, LAGGING, LAGGING_REMEDY } from "../renumbering/numbers.ts";
 import { usedReads } from "../renumbering/property-tests.ts";
 import { Deposed, type LagFacts } from "./deposed.ts";
 import { type LaggingNode, type Placement, placementsOf } from "./placements.ts";
 
 /** An instance of a check. All reads that decide the result are appended to `reads`. */
-export interface Inquiry {
+export interface AskableCheck {
   readonly check: Check;
   readonly instance: CheckInstance;
-  readonly ask: (state: Int32Array) => Path;
-  readonly reads: View[];
+  readonly ask: (state: Int32Array) => AnswerWithReads;
+  readonly reads: SlotView[];
 }
 
 interface Answered {
   readonly answer: CheckAnswer;
   /** Omits the reads that only the audit has made. */
-  readonly ownReads: readonly View[];
+  readonly ownReads: readonly SlotView[];
 }
 
 export class LaggingChecks {
   readonly deposed: Deposed;
   readonly facts: LagFacts;
-  readonly #frame: Frame;
+  readonly #frame: RenumberingContext;
   readonly #relaxation: Relaxation | null;
 
-  constructor(frame: Frame, facts: LagFacts, relaxation: Relaxation | null) {
+  constructor(frame: RenumberingContext, facts: LagFacts, relaxation: Relaxation | null) {
     this.#relaxation = relaxation;
     this.#frame = frame;
     this.facts = facts;
@@ -50,7 +50,7 @@ export class LaggingChecks {
   }
 
   /** Returns the answer for all real states that a state stands for. A disregarded failure counts as true. */
-  answer(inquiry: Inquiry, state: Int32Array): CheckAnswer {
+  answer(inquiry: AskableCheck, state: Int32Array): CheckAnswer {
     const { check } = inquiry;
     const all = this.#answers(inquiry, [state]).flat();
     if (agree(all)) return all[0].answer;
@@ -63,7 +63,7 @@ export class LaggingChecks {
   }
 
   /** Like `answer`, after a step that records events. `earlier` is the same state with the histories before that step. */
-  answerAfterEvent(inquiry: Inquiry, state: Int32Array, earlier: Int32Array): CheckAnswer {
+  answerAfterEvent(inquiry: AskableCheck, state: Int32Array, earlier: Int32Array): CheckAnswer {
     const all = this.#answers(inquiry, [state, earlier]);
     if (agree(all.map(([now]) => now))) return all[0][0].answer;
     if (all.every(([now, old]) => now.answer === true || this.#canDisregard(inquiry, old, state)))
@@ -81,16 +81,16 @@ export class LaggingChecks {
   }
 
   /** Whether an evaluation has read the round of a placed node. No behaviour may then have that evaluation. */
-  isSupposed(asked: AskedCheck, path: Path): boolean {
+  isSupposed(asked: AskedCheck, path: AnswerWithReads): boolean {
     const { check, before } = asked;
     const { clock } = this.#frame;
     const open = Math.max(...clock.variable.slots.map((slot) => clock.ofRecord(before[slot])));
-    const isPlaced = (read: View): boolean =>
+    const isPlaced = (read: SlotView): boolean =>
       this.#isOfRound(read) && clock.ofRecord(before[read.cell.slot]) < open;
     return check.kind !== "step" && this.#ownReadsOf(asked, path).some(isPlaced);
   }
 
-  #canDisregard({ reads }: Inquiry, { answer, ownReads }: Answered, state: Int32Array): boolean {
+  #canDisregard({ reads }: AskableCheck, { answer, ownReads }: Answered, state: Int32Array): boolean {
     const { space, clock, roundMask } = this.#frame;
     if (answer === true) return false;
     for (const { cell } of ownReads) {
@@ -103,9 +103,9 @@ export class LaggingChecks {
   }
 
   /** Returns the answers by placement and state. The states have the same records. */
-  #answers(inquiry: Inquiry, states: readonly Int32Array[]): Answered[][] {
+  #answers(inquiry: AskableCheck, states: readonly Int32Array[]): Answered[][] {
     const known = new Map<string, Answered[]>();
-    const ownReads = new Set<View>();
+    const ownReads = new Set<SlotView>();
     // A placement may lead to further reads, which need further placements.
     for (;;) {
       const { size } = ownReads;
@@ -119,7 +119,7 @@ export class LaggingChecks {
     }
   }
 
-  #ask({ check, instance, ask, reads }: Inquiry, state: Int32Array): Answered {
+  #ask({ check, instance, ask, reads }: AskableCheck, state: Int32Array): Answered {
     const { engine, trees } = this.#frame.space;
     const path = ask(state);
     for (const { slot, position } of engine.checks.allReads(path)) {
@@ -144,8 +144,8 @@ export class LaggingChecks {
   }
 
   #placementsFor(
-    { check, reads }: Inquiry,
-    ownReads: readonly View[],
+    { check, reads }: AskableCheck,
+    ownReads: readonly SlotView[],
     states: readonly Int32Array[],
   ): Placement[] {
     const frame = this.#frame;
@@ -170,7 +170,7 @@ export class LaggingChecks {
     );
   }
 
-  #closedRoundsIn(reads: readonly View[], states: readonly Int32Array[]): number[] {
+  #closedRoundsIn(reads: readonly SlotView[], states: readonly Int32Array[]): number[] {
     const { clock, occurrences } = this.#frame;
     const rounds = reads.flatMap(({ cell: { variable, slot }, field }) => {
       if (variable === clock.variable) return occurrences.inRecord(states[0][slot], maskOf(field));
@@ -181,7 +181,7 @@ export class LaggingChecks {
   }
 
   /** A path counts an unused record as wholly read. Placing such nodes would multiply the evaluations for nothing. */
-  #ownReadsOf(asked: AskedCheck, path: Path): View[] {
+  #ownReadsOf(asked: AskedCheck, path: AnswerWithReads): SlotView[] {
     const { engine, trees } = this.#frame.space;
     const { parts } = engine;
     const reads = engine.checks.ownReads(path).map(({ slot, position }) => trees.view(slot, position));
@@ -192,7 +192,7 @@ export class LaggingChecks {
     );
   }
 
-  #isOfRound({ cell, field }: View): boolean {
+  #isOfRound({ cell, field }: SlotView): boolean {
     return cell.variable === this.#frame.clock.variable && overlaps(maskOf(field), this.#frame.roundMask);
   }
 }

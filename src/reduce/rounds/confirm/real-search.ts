@@ -5,9 +5,9 @@
 import { CapacityError } from "../../../engine/parts/capacity-error.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
 import type { ModelSystem } from "../../../walks/model-system.ts";
-import type { Path, Step } from "../../../walks/system.ts";
+import type { WalkStep, WalkTrace } from "../../../walks/system.ts";
 import { RealRounds } from "./real-rounds.ts";
-import { type Reached, Stage } from "./stage.ts";
+import { type OpenState, Stage } from "./stage.ts";
 import type { Waypoint } from "./waypoint.ts";
 
 /** The states that a stage expands in the first and in the second attempt. */
@@ -29,7 +29,7 @@ export interface Quest {
 export class RealSearch {
   readonly #quest: Quest;
   readonly #rounds: RealRounds;
-  readonly #starts: readonly Reached[];
+  readonly #starts: readonly OpenState[];
 
   constructor(quest: Quest) {
     this.#quest = quest;
@@ -43,7 +43,7 @@ export class RealSearch {
   }
 
   /** Returns a path that ends with a failure of the system, or in a goal; null if it finds none. */
-  along(waypoints: readonly Waypoint[]): Path<Ids> | null {
+  along(waypoints: readonly Waypoint[]): WalkTrace<Ids> | null {
     const { round } = waypoints.at(-1) ?? this.#starts[0];
     const ways = [waypoints, ...EXTRA_ROUNDS.map((extra) => [{ round: round + extra, wishes: new Map() }])];
     const { system, isGoal } = this.#quest;
@@ -63,7 +63,7 @@ export class RealSearch {
     return null;
   }
 
-  #attempt(waypoints: readonly Waypoint[], expansions: number): Path<Ids> | null {
+  #attempt(waypoints: readonly Waypoint[], expansions: number): WalkTrace<Ids> | null {
     let starts = this.#starts;
     for (const waypoint of waypoints) {
       const stage = new Stage(this.#quest.system.engine, waypoint);
@@ -80,7 +80,7 @@ export class RealSearch {
     return null;
   }
 
-  #expand(from: Reached, stage: Stage, roundMax: number): Path<Ids> | null {
+  #expand(from: OpenState, stage: Stage, roundMax: number): WalkTrace<Ids> | null {
     const { system, isGoal } = this.#quest;
     for (const step of this.#stepsFrom(from.state)) {
       const reached = {
@@ -101,7 +101,7 @@ export class RealSearch {
   }
 
   /** Omits crashes, pauses and partitions, because they only disable steps. */
-  #stepsFrom(state: Ids): Step<Ids>[] {
+  #stepsFrom(state: Ids): WalkStep<Ids>[] {
     const { system } = this.#quest;
     const outages = system.engine.model.outages?.actions ?? [];
     return system.offers(state).flatMap((offer) => {
@@ -111,8 +111,8 @@ export class RealSearch {
   }
 }
 
-function pathTo(end: Reached, failure: string | null): Path<Ids> {
-  const steps: Step<Ids>[] = [];
+function pathTo(end: OpenState, failure: string | null): WalkTrace<Ids> {
+  const steps: WalkStep<Ids>[] = [];
   for (let { last } = end; last !== null; last = last.from.last) steps.unshift(last.step);
   return { start: end.start, steps, failure };
 }

@@ -6,7 +6,7 @@
 import { cached } from "../../../base/maps.ts";
 import type { Engine } from "../../../engine/engine.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
-import type { Step } from "../../../walks/system.ts";
+import type { WalkStep } from "../../../walks/system.ts";
 import { ABSENT, hashOfPair, PairMap, Rows } from "../../sets/tables.ts";
 import { leavesOf, missingOf, type Waypoint } from "./waypoint.ts";
 
@@ -19,17 +19,17 @@ const NEAREST_MAX = 8;
 /** The queues take turns, so a misleading waypoint only delays a path. */
 const TURNS = ["near", "near", "novel", "near", "near", "novel", "near", "other"] as const;
 
-export interface Reached {
+export interface OpenState {
   readonly state: Ids;
   /** The highest round of a node. */
   readonly round: number;
   /** An index into the initial states. */
   readonly start: number;
-  readonly last: { readonly from: Reached; readonly step: Step<Ids> } | null;
+  readonly last: { readonly from: OpenState; readonly step: WalkStep<Ids> } | null;
 }
 
 interface Queue {
-  readonly items: Reached[];
+  readonly items: OpenState[];
   next: number;
 }
 
@@ -37,7 +37,7 @@ export class Stage {
   /** The lowest number of needed leaves and rounds that a state has lacked. */
   leastLack = Number.POSITIVE_INFINITY;
   /** The first states with that lack, by the slots in which they lack something. */
-  readonly nearest = new Map<string, Reached>();
+  readonly nearest = new Map<string, OpenState>();
   readonly #engine: Engine;
   readonly #waypoint: Waypoint;
   /** The slots outside the network. */
@@ -47,7 +47,7 @@ export class Stage {
   /** By slot and part: how many needed leaves and hints it lacks. */
   readonly #lacks: Map<number, readonly [number, number]>[] = [];
   readonly #queues: Record<(typeof TURNS)[number], Queue[]> = { near: [], novel: [], other: [] };
-  readonly #taken = new Set<Reached>();
+  readonly #taken = new Set<OpenState>();
 
   constructor(engine: Engine, waypoint: Waypoint) {
     this.#engine = engine;
@@ -73,7 +73,7 @@ export class Stage {
   }
 
   /** `made`: see `madeBy`; null for a state from which the stage starts. */
-  add(reached: Reached, made: readonly number[] | null): void {
+  add(reached: OpenState, made: readonly number[] | null): void {
     const { count } = this.#seen;
     if (this.#seen.intern([...reached.state]) < count) return;
     const distance = this.#measure(reached);
@@ -84,7 +84,7 @@ export class Stage {
   }
 
   /** Returns the next state to expand; null if there is none. */
-  take(): Reached | null {
+  take(): OpenState | null {
     for (const name of [TURNS[this.#taken.size % TURNS.length], "near", "other"] as const)
       for (const queue of this.#queues[name])
         while (queue !== undefined && queue.next < queue.items.length) {
@@ -96,13 +96,13 @@ export class Stage {
     return null;
   }
 
-  #push(name: (typeof TURNS)[number], rank: number, reached: Reached): void {
+  #push(name: (typeof TURNS)[number], rank: number, reached: OpenState): void {
     this.#queues[name][rank] ??= { items: [], next: 0 };
     this.#queues[name][rank].items.push(reached);
   }
 
   /** Returns the distance of a state, and notes the state if it is among the nearest. */
-  #measure(reached: Reached): number {
+  #measure(reached: OpenState): number {
     const { wishes, round } = this.#waypoint;
     if (wishes.size === 0) return 0;
     const lacks = [...wishes.keys()].map((slot) => this.#lackOf(slot, reached.state[slot]));

@@ -1,6 +1,6 @@
 /** Turns a path of a relaxed search into waypoints. Its rounds get real numbers, without gaps. */
 import { fieldsOf } from "../fields.ts";
-import type { Frame } from "../renumbering/frame.ts";
+import type { RenumberingContext } from "../renumbering/frame.ts";
 import { ascending, LAGGING, type Numbering, OPEN } from "../renumbering/numbers.ts";
 import type { Renumbering } from "../renumbering/renumbering.ts";
 import { type Leaves, leavesOf, type Waypoint, type Wish } from "./waypoint.ts";
@@ -29,7 +29,7 @@ export function afterClosing(
   numbering: Numbering,
   open: Int32Array,
   closed: Int32Array,
-  frame: Frame,
+  frame: RenumberingContext,
 ): Map<number, number> {
   const lagging = open.slice();
   for (const slot of frame.clock.variable.slots) lagging[slot] = frame.lagging(slot, open[slot]);
@@ -42,7 +42,7 @@ export function afterClosing(
 function wishesOf(
   state: Int32Array,
   numbering: Numbering,
-  frame: Frame,
+  frame: RenumberingContext,
   keptFields: ReadonlySet<string>,
 ): Map<number, Wish> {
   const { space, clock, occurrences, definition, roundField } = frame;

@@ -10,7 +10,7 @@ import type { Model } from "../../../spec/model/model.ts";
 import { findGrowingValue } from "../../advice/growing-value.ts";
 import { atPlace } from "../../advice/place.ts";
 import { guessClock } from "./clock-guess.ts";
-import { type Obstacle, REMEDIES } from "./remedies.ts";
+import { REMEDIES, type RoundsObstacle } from "./remedies.ts";
 import { SampleWalk, unnoticed } from "./sample-walk.ts";
 import { StepObstacles, sharingIn } from "./step-obstacles.ts";
 import { declaredObstacles, hasUnfitStructure } from "./structure.ts";
@@ -22,7 +22,7 @@ const WALKS = { count: 6, tries: 400 };
 const PROPERTY_INTERVAL = 40;
 
 /** Returns one obstacle for each subject and kind. A walk that fails still gives those that it has found. */
-export function sampleObstacles(model: Model, properties: readonly PropertyDefinition[]): Obstacle[] {
+export function sampleObstacles(model: Model, properties: readonly PropertyDefinition[]): RoundsObstacle[] {
   const found = declaredObstacles(model);
   if (hasUnfitStructure(model)) return found;
   const definition = model.roundsDefinition;
@@ -53,8 +53,8 @@ export function sampleObstacles(model: Model, properties: readonly PropertyDefin
 }
 
 /** Returns the actions that use a cell in a short walk. They are obstacles wherever the spec keeps its rounds. */
-export function usesOfCells(model: Model): Obstacle[] {
-  const found: Obstacle[] = [];
+export function usesOfCells(model: Model): RoundsObstacle[] {
+  const found: RoundsObstacle[] = [];
   if (model.variables.every(({ role }) => role !== "cell")) return found;
   unnoticed(model, () => {
     const walk = new SampleWalk(model, 1);
@@ -67,7 +67,7 @@ export function usesOfCells(model: Model): Obstacle[] {
 }
 
 /** Returns a text for each kind, with all its places and one remedy. It can follow the word "because". */
-export function obstaclesInWords(obstacles: readonly Obstacle[]): string[] {
+export function obstaclesInWords(obstacles: readonly RoundsObstacle[]): string[] {
   return groups(obstacles, ({ kind }) => kind).map((all) => {
     // One example of each kind suffices.
     const [{ subject, place, does }, ...others] = all;
@@ -76,7 +76,7 @@ export function obstaclesInWords(obstacles: readonly Obstacle[]): string[] {
   });
 }
 
-function growthIn(model: Model): Obstacle[] {
+function growthIn(model: Model): RoundsObstacle[] {
   const definition = model.roundsDefinition;
   const growing = definition && unnoticed(model, () => findGrowingValue(model, definition));
   if (!growing?.hasTooManyRounds) return [];
@@ -91,10 +91,14 @@ function growthIn(model: Model): Obstacle[] {
   ];
 }
 
-function obstaclesIn(property: PropertyDefinition, { from, parts }: Successor, stepper: Stepper): Obstacle[] {
+function obstaclesIn(
+  property: PropertyDefinition,
+  { from, parts }: Successor,
+  stepper: Stepper,
+): RoundsObstacle[] {
   const { name: subject, location: place, kind, sees } = property;
   if (sees !== undefined) return [{ kind: "step", subject, place, does: "has the option sees" }];
-  return productOf(property.bindings).flatMap((bound): Obstacle[] => {
+  return productOf(property.bindings).flatMap((bound): RoundsObstacle[] => {
     const recorder = new Recorder();
     ask({ kind, of: property }, bound, partsOf(readerOf(from)), partsOf(readerOf(parts)), recorder);
     const slots = [...new Set(recorder.reads.map(({ slot }) => slot))];

@@ -10,7 +10,7 @@ import { atPlace } from "../../advice/place.ts";
 import { NAMED_FIELDS } from "../renumbering/numbers.ts";
 import { NO_CLOCK } from "./inferred-rounds.ts";
 import { obstaclesInWords, sampleObstacles } from "./obstacles.ts";
-import { type Obstacle, preventsRounds } from "./remedies.ts";
+import { preventsRounds, type RoundsObstacle } from "./remedies.ts";
 import { declaredObstacles, hasUnfitStructure } from "./structure.ts";
 
 /** Refuses a model whose declarations rule out any number of rounds. Call it before any walk or search. */
@@ -25,7 +25,7 @@ export function expectFitStructure(model: Model): void {
   });
 }
 
-export function obstaclesOf(model: Model, selection: PropertySelection): Obstacle[] {
+export function obstaclesOf(model: Model, selection: PropertySelection): RoundsObstacle[] {
   dismissSpecError();
   const checked = model
     .checkedProperties(selection)

@@ -30,7 +30,7 @@ export const REMEDIES = {
   step: "Let each instance of a step property read one node, or leave it out with --skip-property",
 } as const;
 
-export interface Obstacle {
+export interface RoundsObstacle {
   readonly kind: keyof typeof REMEDIES;
   /** Such as "action Timeout", or the name of a property or variable. */
   readonly subject: string;
@@ -40,6 +40,6 @@ export interface Obstacle {
 }
 
 /** Whether an obstacle also switches `m.rounds` off in a bounded search. */
-export function preventsRounds({ kind }: Obstacle): boolean {
+export function preventsRounds({ kind }: RoundsObstacle): boolean {
   return !["owned", "remainder", "apply", "growingField", "growingHistory"].includes(kind);
 }

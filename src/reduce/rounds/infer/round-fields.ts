@@ -7,18 +7,18 @@ import { writesOf } from "../../../engine/transitions/action-evaluations.ts";
 import type { StateVariable } from "../../../spec/state/state-variable.ts";
 import { AssumptionChanged } from "../../sets/locality.ts";
 import { fieldsOf } from "../fields.ts";
-import { type Frame, supposed } from "../renumbering/frame.ts";
+import { type RenumberingContext, supposed } from "../renumbering/frame.ts";
 import { LAGGING, OPEN } from "../renumbering/numbers.ts";
 import type { InferredRounds } from "./inferred-rounds.ts";
 
 export class RoundFields {
-  readonly #frame: Frame;
+  readonly #frame: RenumberingContext;
   readonly #inferred: InferredRounds;
   /** The writes that have been searched for rounds. */
   readonly #seen = new Set<number>();
   readonly #onChange: () => void;
 
-  constructor(frame: Frame, inferred: InferredRounds, onChange: () => void) {
+  constructor(frame: RenumberingContext, inferred: InferredRounds, onChange: () => void) {
     this.#frame = frame;
     this.#inferred = inferred;
     this.#onChange = onChange;

@@ -13,7 +13,7 @@ import type { Operation } from "../../../spec/state/made.ts";
 import { SENDING } from "../../../spec/state/state-variable.ts";
 import { Random } from "../../../walks/random.ts";
 import { fieldOf } from "../fields.ts";
-import { WorkLimit } from "./work-limit.ts";
+import { WalkWorkLimit } from "./work-limit.ts";
 
 /** The walk draws a new chance for each action after this many tries. So timeouts come in bursts, between calm phases. */
 const PHASE_TRIES = 80;
@@ -62,7 +62,7 @@ export class SampleWalk {
     const { stepper } = this;
     const instances = stepper.instances.filter(({ action }) => takesFaults || action.fault === null);
     const actions = instances.filter(({ slot }) => slot < 0);
-    const work = new WorkLimit(this.start, VALUES_PER_TRY * tries);
+    const work = new WalkWorkLimit(this.start, VALUES_PER_TRY * tries);
     let state = this.start;
     for (let count = 0; count < tries && actions.length > 0 && !work.isReached; count++) {
       if (count % PHASE_TRIES === 0) this.#chances.clear();
@@ -79,7 +79,7 @@ export class SampleWalk {
     }
   }
 
-  #act(state: Parts, instance: Instance, work: WorkLimit): Successor | undefined {
+  #act(state: Parts, instance: Instance, work: WalkWorkLimit): Successor | undefined {
     const chance = cached(this.#chances, instance.action.ordinal, () => this.#random.pick(CHANCES));
     if (!this.#random.chance(chance)) return undefined;
     const { successors } = this.stepper.expandBy(instance, null, state);
@@ -87,7 +87,7 @@ export class SampleWalk {
     return this.#random.pick(successors);
   }
 
-  #deliver(state: Parts, instances: readonly Instance[], work: WorkLimit): Successor | undefined {
+  #deliver(state: Parts, instances: readonly Instance[], work: WalkWorkLimit): Successor | undefined {
     const random = this.#random;
     const { length } = this.#inFlight;
     const age = random.below(random.chance(RECENT.chance) ? Math.min(RECENT.count, length) : length);

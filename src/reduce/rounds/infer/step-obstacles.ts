@@ -8,10 +8,14 @@ import { SENDING, type StateVariable } from "../../../spec/state/state-variable.
 import { show } from "../../../spec/values/show.ts";
 import { fieldOf, fieldsOf, withFields } from "../fields.ts";
 import { actorOf } from "./clock-guess.ts";
-import type { Obstacle } from "./remedies.ts";
+import type { RoundsObstacle } from "./remedies.ts";
 import { sendsOf } from "./sample-walk.ts";
 
-function obstacleIn({ instance: { action } }: Successor, kind: Obstacle["kind"], does: string): Obstacle {
+function obstacleIn(
+  { instance: { action } }: Successor,
+  kind: RoundsObstacle["kind"],
+  does: string,
+): RoundsObstacle {
   return {
     kind,
     subject: `action ${action.name}`,
@@ -25,7 +29,11 @@ function messageOf({ instance, argument }: Successor): unknown {
 }
 
 /** Returns the obstacles of a step that uses more than the record of one node, which is in `variable` if that is known. */
-export function sharingIn(step: Successor, stepper: Stepper, variable: StateVariable | null): Obstacle[] {
+export function sharingIn(
+  step: Successor,
+  stepper: Stepper,
+  variable: StateVariable | null,
+): RoundsObstacle[] {
   // A built-in fault touches whatever the spec has declared, so the cause is elsewhere.
   if (step.instance.action.isStandardFault || step.instance.action.transport !== null) return [];
   const recorder = new Recorder();
@@ -35,7 +43,7 @@ export function sharingIn(step: Successor, stepper: Stepper, variable: StateVari
   const used = slots.map((slot) => stepper.variableAt(slot));
   const roles = variable === null ? ["cell"] : ["cell", "perNode"];
   const other = used.find((one) => one !== variable && roles.includes(one.role));
-  const found: Obstacle[] = [];
+  const found: RoundsObstacle[] = [];
   if (other !== undefined) found.push(obstacleIn(step, "variables", `uses ${other.name}`));
   if (variable !== null && used.filter((one) => one === variable).length > 1)
     found.push(obstacleIn(step, "others", `uses ${variable.name} of another node`));
@@ -55,7 +63,7 @@ export class StepObstacles {
     this.#definition = definition;
   }
 
-  of(step: Successor): Obstacle[] {
+  of(step: Successor): RoundsObstacle[] {
     const slot = actorOf(step, this.#definition.variable.kind);
     if (slot < 0 || step.instance.action.transport !== null) return [];
     const ofOrder = this.#ofOrder(step, slot);
@@ -65,7 +73,7 @@ export class StepObstacles {
       : [];
   }
 
-  #ofOrder(step: Successor, slot: number): Obstacle | null {
+  #ofOrder(step: Successor, slot: number): RoundsObstacle | null {
     const { of, ofMessage } = this.#definition;
     const [from, to] = [Number(of(step.from[slot])), Number(of(step.parts[slot]))];
     const message = messageOf(step);

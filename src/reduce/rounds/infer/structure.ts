@@ -1,6 +1,6 @@
 /** The obstacles to any number of rounds that the declarations of a model show. No function of the spec runs here. */
 import type { Model } from "../../../spec/model/model.ts";
-import type { Obstacle } from "./remedies.ts";
+import type { RoundsObstacle } from "./remedies.ts";
 
 /**
  * Whether every search for any number of rounds would refuse the model before its first state. A cell or a further network
@@ -18,9 +18,9 @@ export function hasUnfitStructure(model: Model): boolean {
   );
 }
 
-function missingVariables({ variables }: Model): Obstacle[] {
+function missingVariables({ variables }: Model): RoundsObstacle[] {
   const ofSpec = { subject: "the spec", place: null };
-  const found: Obstacle[] = [];
+  const found: RoundsObstacle[] = [];
   if (variables.every(({ network }) => network === null))
     found.push({ ...ofSpec, kind: "unconnected", does: "has no m.network" });
   if (variables.every(({ role }) => role !== "perNode"))
@@ -28,7 +28,7 @@ function missingVariables({ variables }: Model): Obstacle[] {
   return found;
 }
 
-export function declaredObstacles(model: Model): Obstacle[] {
+export function declaredObstacles(model: Model): RoundsObstacle[] {
   const { variables, constraints } = model;
   const networks = variables.filter(({ network }) => network !== null);
   return [
@@ -36,7 +36,7 @@ export function declaredObstacles(model: Model): Obstacle[] {
     ...networks
       .filter(({ role }) => role === "channel")
       .map(
-        ({ name, place, network }): Obstacle => ({
+        ({ name, place, network }): RoundsObstacle => ({
           kind: "fifo",
           subject: name,
           place,
@@ -44,7 +44,7 @@ export function declaredObstacles(model: Model): Obstacle[] {
         }),
       ),
     ...networks.slice(1).map(
-      ({ name, place }): Obstacle => ({
+      ({ name, place }): RoundsObstacle => ({
         kind: "networks",
         subject: name,
         place,
@@ -52,7 +52,7 @@ export function declaredObstacles(model: Model): Obstacle[] {
       }),
     ),
     ...constraints.map(
-      ({ name, location }): Obstacle => ({
+      ({ name, location }): RoundsObstacle => ({
         kind: "constraint",
         subject: name,
         place: location,

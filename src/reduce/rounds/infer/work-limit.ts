@@ -9,7 +9,7 @@ import { fieldsOf } from "../fields.ts";
 /** A string counts as one more value for so many characters. */
 const CHARACTERS = 16;
 
-export class WorkLimit {
+export class WalkWorkLimit {
   readonly #sizes = new WeakMap<object, number>();
   /** By slot. Only growth counts, so a spec with large initial values gets as long a walk as any other. */
   readonly #initialSizes: readonly number[];

@@ -1,9 +1,9 @@
 /** Shows each evaluation of an action to the parts of a relaxed search that learn from it. */
 import { type FieldMask, unionOf } from "../../sets/field-mask.ts";
 import { RoundFields } from "../infer/round-fields.ts";
-import type { Frame } from "../renumbering/frame.ts";
+import type { RenumberingContext } from "../renumbering/frame.ts";
 import { LAGGING } from "../renumbering/numbers.ts";
-import type { Case } from "../renumbering/patterns.ts";
+import type { CallWithRecord } from "../renumbering/patterns.ts";
 import { LiveFields } from "./live-fields.ts";
 import { OpeningSteps } from "./opening-steps.ts";
 import type { Relaxation } from "./relaxation.ts";
@@ -14,16 +14,16 @@ interface Outcome {
   readonly written: FieldMask;
 }
 
-export class Learner {
+export class RelaxationLearner {
   readonly relaxation: Relaxation;
   readonly live: LiveFields;
   readonly stale: StaleAnswers;
   /** Null if the spec declares its rounds. */
   readonly roundFields: RoundFields | null;
-  readonly #frame: Frame;
+  readonly #frame: RenumberingContext;
   readonly #openingSteps: OpeningSteps;
 
-  constructor(frame: Frame, relaxation: Relaxation, start: Int32Array) {
+  constructor(frame: RenumberingContext, relaxation: Relaxation, start: Int32Array) {
     this.#frame = frame;
     this.relaxation = relaxation;
     this.live = new LiveFields(frame, relaxation, start);
@@ -34,7 +34,7 @@ export class Learner {
   }
 
   /** Throws an AssumptionChanged if the search must keep more. For a lagging node's own steps, give only those that enter a round. */
-  note(one: Case, allRead: FieldMask, outcomes: readonly Outcome[]): void {
+  note(one: CallWithRecord, allRead: FieldMask, outcomes: readonly Outcome[]): void {
     const { clock } = this.#frame;
     const { live } = this;
     const round = clock.ofRecord(one.record);

@@ -21,7 +21,7 @@ import {
 } from "../../sets/field-mask.ts";
 import { AssumptionChanged } from "../../sets/locality.ts";
 import { fieldsOf, isControl, withFields } from "../fields.ts";
-import type { Frame } from "../renumbering/frame.ts";
+import type { RenumberingContext } from "../renumbering/frame.ts";
 import { LAGGING } from "../renumbering/numbers.ts";
 import type { RecordGroup, Relaxation } from "./relaxation.ts";
 
@@ -44,11 +44,11 @@ export class LiveFields {
   /** The fields that decide the group of a record. */
   readonly control: FieldMask;
   readonly forgotten: FieldMask;
-  readonly #frame: Frame;
+  readonly #frame: RenumberingContext;
   readonly #relaxation: Relaxation;
   readonly #groups = new Map<number, RecordGroup>();
 
-  constructor(frame: Frame, relaxation: Relaxation, start: Int32Array) {
+  constructor(frame: RenumberingContext, relaxation: Relaxation, start: Int32Array) {
     this.#frame = frame;
     this.#relaxation = relaxation;
     relaxation.keptFields.add(frame.roundField);

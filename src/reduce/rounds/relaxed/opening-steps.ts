@@ -8,18 +8,18 @@ import { type FieldMask, inBoth, maskOf, NO_FIELDS, without } from "../../sets/f
 import { AssumptionChanged } from "../../sets/locality.ts";
 import { off } from "../acts.ts";
 import { fieldsOf, withFields } from "../fields.ts";
-import type { Frame } from "../renumbering/frame.ts";
+import type { RenumberingContext } from "../renumbering/frame.ts";
 import { LAGGING, OPEN } from "../renumbering/numbers.ts";
-import type { Case } from "../renumbering/patterns.ts";
+import type { CallWithRecord } from "../renumbering/patterns.ts";
 import type { LiveFields } from "./live-fields.ts";
 import type { Relaxation } from "./relaxation.ts";
 
 export class OpeningSteps {
-  readonly #frame: Frame;
+  readonly #frame: RenumberingContext;
   readonly #relaxation: Relaxation;
   readonly #live: LiveFields;
 
-  constructor(frame: Frame, relaxation: Relaxation, live: LiveFields) {
+  constructor(frame: RenumberingContext, relaxation: Relaxation, live: LiveFields) {
     this.#frame = frame;
     this.#relaxation = relaxation;
     this.#live = live;
@@ -29,7 +29,7 @@ export class OpeningSteps {
    * Notes a step into the next round, which has read these fields. Throws an AssumptionChanged if the step needs a
    * message or value that was not collected yet.
    */
-  note(one: Case, read: FieldMask): void {
+  note(one: CallWithRecord, read: FieldMask): void {
     const { space, clock } = this.#frame;
     const { parts } = space.engine;
     const { openers, restorings } = this.#relaxation;
@@ -67,7 +67,7 @@ export class OpeningSteps {
   }
 
   /** Returns the message as a lagging node would get it. */
-  #openerOf(one: Case): number {
+  #openerOf(one: CallWithRecord): number {
     const { space, clock, occurrences, definition } = this.#frame;
     const { parts } = space.engine;
     if (occurrences.messages.roundsIn(one.message).some((round) => round !== OPEN))
@@ -92,7 +92,7 @@ export class OpeningSteps {
 export function addRenamings(
   all: Set<number>,
   first: number,
-  { space, clock }: Frame,
+  { space, clock }: RenumberingContext,
   renamed: (id: number, swap: Renaming) => number,
 ): void {
   if (all.has(first)) return;

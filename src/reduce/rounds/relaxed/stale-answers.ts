@@ -2,26 +2,26 @@
 
 import type { FieldMask } from "../../sets/field-mask.ts";
 import { off } from "../acts.ts";
-import type { Frame } from "../renumbering/frame.ts";
+import type { RenumberingContext } from "../renumbering/frame.ts";
 import { ascending, ONLY_ORDER, OPEN } from "../renumbering/numbers.ts";
-import { type Case, Patterns } from "../renumbering/patterns.ts";
+import { type CallWithRecord, Patterns } from "../renumbering/patterns.ts";
 import { LEAST_WIDE_GAP } from "../renumbering/test-numbers.ts";
 import { addRenamings } from "./opening-steps.ts";
 import type { Relaxation } from "./relaxation.ts";
 
 export class StaleAnswers {
-  readonly #frame: Frame;
+  readonly #frame: RenumberingContext;
   readonly #relaxation: Relaxation;
   readonly #patterns: Patterns;
 
-  constructor(frame: Frame, relaxation: Relaxation) {
+  constructor(frame: RenumberingContext, relaxation: Relaxation) {
     this.#frame = frame;
     this.#relaxation = relaxation;
     this.#patterns = new Patterns(frame);
   }
 
   /** Returns the same text for two cases whose tests are renamings of each other. The audit sees the tests themselves. */
-  patternOf(one: Case, fields: FieldMask): string {
+  patternOf(one: CallWithRecord, fields: FieldMask): string {
     const { occurrences, numbers, clock } = this.#frame;
     const { messages } = occurrences;
     const dense = {
@@ -37,7 +37,7 @@ export class StaleAnswers {
   }
 
   /** Notes the answer of a test. The tests of one case must come with their small numbers first. */
-  note(one: Case, answer: number): void {
+  note(one: CallWithRecord, answer: number): void {
     const { space, clock, occurrences, numbers } = this.#frame;
     const { answers, rules } = this.#relaxation;
     const round = clock.ofMessage(answer);

@@ -24,13 +24,13 @@ import {
   unionOf,
   without,
 } from "../../sets/field-mask.ts";
-import type { View } from "../../sets/local-sets.ts";
+import type { SlotView } from "../../sets/local-sets.ts";
 import { isOfAction, off } from "../acts.ts";
 import { REMEDIES } from "../infer/remedies.ts";
-import type { Learner } from "../relaxed/learner.ts";
-import { type Frame, supposed } from "./frame.ts";
+import type { RelaxationLearner } from "../relaxed/learner.ts";
+import { type RenumberingContext, supposed } from "./frame.ts";
 import { ascending, LAGGING, type Numbering, ONLY_ORDER, OPEN } from "./numbers.ts";
-import { type Case, Patterns } from "./patterns.ts";
+import { type CallWithRecord, Patterns } from "./patterns.ts";
 
 interface Outcome {
   readonly after: number;
@@ -45,7 +45,7 @@ interface Result {
 }
 
 /** The reads of an action's first evaluations. The search assumes that other numberings add no read. */
-export interface Assumed {
+export interface AssumedReads {
   readonly fields: FieldMask;
   readonly readsOrder: boolean;
 }
@@ -53,9 +53,9 @@ export interface Assumed {
 /** Tests the numberings of cases elsewhere (apart/tests-apart.ts). */
 export interface TestTaker {
   /** If it returns true, the search may assume that the test passes and reads nothing more. */
-  takes(one: Case, assumed: Assumed): boolean;
+  takes(one: CallWithRecord, assumed: AssumedReads): boolean;
   /** Reports a case whose test has read more. */
-  keep(one: Case): void;
+  keep(one: CallWithRecord): void;
   /** Throws if a test that it has taken is known to have failed. */
   expectNoFailure(): void;
 }
@@ -63,7 +63,7 @@ export interface TestTaker {
 const FAILED: Result = { outcomes: [], hasFailed: true };
 
 export class ActionTests {
-  readonly #frame: Frame;
+  readonly #frame: RenumberingContext;
   readonly #state: Int32Array;
   /** The mask of the fields that any evaluation of the current case has read. */
   #read = NO_FIELDS;
@@ -77,9 +77,14 @@ export class ActionTests {
   /** By the pattern of a case that has passed with all numberings: the lists of rounds with which the search has met it. */
   readonly #passed = new Map<string, Set<string>>();
   readonly #taker: TestTaker | null;
-  readonly #learner: Learner | null;
+  readonly #learner: RelaxationLearner | null;
 
-  constructor(frame: Frame, start: Int32Array, taker: TestTaker | null, learner: Learner | null = null) {
+  constructor(
+    frame: RenumberingContext,
+    start: Int32Array,
+    taker: TestTaker | null,
+    learner: RelaxationLearner | null = null,
+  ) {
     this.#learner = learner;
     this.#taker = taker;
     this.#patterns = new Patterns(frame);
@@ -88,9 +93,9 @@ export class ActionTests {
   }
 
   /** Tests an evaluation. Returns the reads that decide the test, which the search must distinguish too. */
-  test(instance: Instance, message: number, state: Int32Array, slot: number): View[] {
+  test(instance: Instance, message: number, state: Int32Array, slot: number): SlotView[] {
     const { space, roundMask } = this.#frame;
-    const one: Case = { instance, message, slot, record: state[slot] };
+    const one: CallWithRecord = { instance, message, slot, record: state[slot] };
     this.#read = unionOf(maskOf(0), roundMask);
     this.#hasRead = false;
     this.#hasReadOrder = false;
@@ -107,7 +112,7 @@ export class ActionTests {
   }
 
   /** Tests the numberings of a case that a TestTaker has taken. Returns whether they read only what was assumed. */
-  confirms(one: Case, assumed: Assumed): boolean {
+  confirms(one: CallWithRecord, assumed: AssumedReads): boolean {
     this.#read = assumed.fields;
     this.#hasReadOrder = assumed.readsOrder;
     this.#testNumberings(one, this.#evaluate(one, this.#isWaiting(one)));
@@ -124,23 +129,23 @@ export class ActionTests {
         );
   }
 
-  #lags({ record }: Case): boolean {
+  #lags({ record }: CallWithRecord): boolean {
     const { clock, numbers } = this.#frame;
     return clock.ofRecord(record) > numbers.initial && clock.ofRecord(record) < OPEN;
   }
 
   /** Whether the search takes only those steps of this case that enter a round. */
-  #isWaiting(one: Case): boolean {
+  #isWaiting(one: CallWithRecord): boolean {
     return this.#lags(one) && (one.message < 0 || this.#frame.clock.ofMessage(one.message) === LAGGING);
   }
 
-  #roundsRead({ message, record }: Case): number[] {
+  #roundsRead({ message, record }: CallWithRecord): number[] {
     const { occurrences } = this.#frame;
     const received = message < 0 ? [] : occurrences.messages.roundsIn(message);
     return [...occurrences.inRecord(record, this.#read), ...received].filter((round) => round !== LAGGING);
   }
 
-  #testOutcome(one: Case, outcome: Outcome): void {
+  #testOutcome(one: CallWithRecord, outcome: Outcome): void {
     const { clock, occurrences, roundMask } = this.#frame;
     const [from, to] = [clock.ofRecord(one.record), clock.ofRecord(outcome.after)];
     const known = [...this.#roundsRead(one), ...(to === LAGGING ? [] : [to])];
@@ -162,7 +167,7 @@ export class ActionTests {
   }
 
   /** The search lets each lagging node enter the open round. A real node may need several steps for that. */
-  #testRepeated(one: Case, outcome: Outcome): void {
+  #testRepeated(one: CallWithRecord, outcome: Outcome): void {
     if (this.#frame.clock.variable.slots.length === 1) return;
     const onlySends = outcome.others.every(({ variable }) => variable.network !== null);
     const { outcomes } = this.#evaluate({ ...one, record: outcome.after }, true);
@@ -174,7 +179,7 @@ export class ActionTests {
   }
 
   /** If an equal case has passed, one numbering shows that the numbers of this case agree with all others. */
-  #testUnlessPassed(one: Case, result: Result): void {
+  #testUnlessPassed(one: CallWithRecord, result: Result): void {
     // The tests would have to show whether other numbers lead to a read.
     if (!this.#hasRead) return this.#testNumberings(one, result);
     const fields = this.#read;
@@ -193,18 +198,18 @@ export class ActionTests {
     if (this.#read === fields) cached(this.#passed, patternOf(), () => new Set<string>()).add(rounds);
   }
 
-  #testHereOrApart(one: Case, result: Result): void {
+  #testHereOrApart(one: CallWithRecord, result: Result): void {
     const assumed = { fields: this.#read, readsOrder: this.#hasReadOrder };
     if (this.#taker?.takes(one, assumed)) return;
     this.#testNumberings(one, result);
     if (!this.#hasReadOnly(assumed)) this.#taker?.keep(one);
   }
 
-  #hasReadOnly({ fields, readsOrder }: Assumed): boolean {
+  #hasReadOnly({ fields, readsOrder }: AssumedReads): boolean {
     return this.#read === fields && this.#hasReadOrder === readsOrder;
   }
 
-  #testNumberings(one: Case, result: Result): void {
+  #testNumberings(one: CallWithRecord, result: Result): void {
     // Another numbering may lead to a further field, which may have further rounds.
     for (let mask = NO_FIELDS; mask !== this.#read;) {
       mask = this.#read;
@@ -214,20 +219,20 @@ export class ActionTests {
   }
 
   /** Returns one of `#numberingsOf` that gives different rounds different numbers. */
-  #denseNumberingOf(one: Case): Numbering {
+  #denseNumberingOf(one: CallWithRecord): Numbering {
     const { clock, numbers } = this.#frame;
     const round = clock.ofRecord(one.record);
     const hasNext = round === LAGGING || round === OPEN;
     return numbers.dense(ascending([...this.#roundsRead(one), ...(hasNext ? [round, round + 1] : [])]));
   }
 
-  #renumberedCase(one: Case, numbering: Numbering): Case {
+  #renumberedCase(one: CallWithRecord, numbering: Numbering): CallWithRecord {
     const { occurrences } = this.#frame;
     const message = one.message < 0 ? one.message : occurrences.messages.renumbered(one.message, numbering);
     return { ...one, message, record: occurrences.record(one.record, numbering) };
   }
 
-  #numberingsOf(one: Case): Numbering[] {
+  #numberingsOf(one: CallWithRecord): Numbering[] {
     const { clock, numbers, occurrences } = this.#frame;
     const round = clock.ofRecord(one.record);
     const rounds = this.#roundsRead(one);
@@ -238,7 +243,7 @@ export class ActionTests {
     return numberings.flatMap((to) => numbers.withLagging(to, occurrences.inRecord(one.record, this.#read)));
   }
 
-  #testNumbering(one: Case, { outcomes, hasFailed }: Result, numbering: Numbering): void {
+  #testNumbering(one: CallWithRecord, { outcomes, hasFailed }: Result, numbering: Numbering): void {
     const { clock } = this.#frame;
     const { message, record } = this.#renumberedCase(one, numbering);
     const readBefore = this.#read;
@@ -265,7 +270,7 @@ export class ActionTests {
     );
   }
 
-  #noteExposed({ instance, record }: Case, { outcomes }: Result): void {
+  #noteExposed({ instance, record }: CallWithRecord, { outcomes }: Result): void {
     let exposed = unionOf(this.#read, this.#exposed.get(instance) ?? NO_FIELDS);
     for (const { after, written } of outcomes)
       exposed = unionOf(exposed, after === record ? written : without(ALL_FIELDS, written));
@@ -273,7 +278,7 @@ export class ActionTests {
   }
 
   /** `onlyEntering`: omits the outcomes that stay in their round, and counts a failure as no outcome. */
-  #evaluate(one: Case, onlyEntering: boolean): Result {
+  #evaluate(one: CallWithRecord, onlyEntering: boolean): Result {
     const { space, clock } = this.#frame;
     const { parts, transitions } = space.engine;
     space.trees.makeRoom();
@@ -294,7 +299,7 @@ export class ActionTests {
     return { outcomes: outcomes.filter(({ after }) => clock.ofRecord(after) > round), hasFailed: false };
   }
 
-  #outcomeOf(one: Case, steps: Int32Array): Outcome {
+  #outcomeOf(one: CallWithRecord, steps: Int32Array): Outcome {
     const { operations } = this.#frame.space.engine.parts;
     const others: Outcome["others"][number][] = [];
     let after = one.record;

@@ -6,11 +6,11 @@
 import { assert } from "../../../base/assert.ts";
 import { cached, groups } from "../../../base/maps.ts";
 import { EMPTY_LINK } from "../../../engine/parts/part-values.ts";
-import { CENTRE, type Cell } from "../../sets/components.ts";
+import { CENTRE, type ComponentSlot } from "../../sets/components.ts";
 import { ALL_FIELDS, type FieldMask, without } from "../../sets/field-mask.ts";
-import { type Box, type LocalSets, type Mapping, NONE } from "../../sets/local-sets.ts";
+import { type Box, type LocalFunction, type LocalSets, NONE } from "../../sets/local-sets.ts";
 import { Rows } from "../../sets/tables.ts";
-import type { Frame } from "./frame.ts";
+import type { RenumberingContext } from "./frame.ts";
 import { ascending, closedNumbering, LAGGING, type Numbering, OPEN } from "./numbers.ts";
 
 /**
@@ -30,21 +30,21 @@ interface Share {
 /** A part of a lagging box, with a mapping for each set that has rounds. */
 interface Piece {
   readonly box: Box;
-  readonly mappings: readonly Mapping[];
+  readonly mappings: readonly LocalFunction[];
 }
 
 export class Closing {
-  readonly #frame: Frame;
+  readonly #frame: RenumberingContext;
   readonly #sets: LocalSets;
   /** The records of the nodes. */
-  readonly #cells: readonly Cell[];
-  readonly #laggings: readonly Mapping[];
+  readonly #cells: readonly ComponentSlot[];
+  readonly #laggings: readonly LocalFunction[];
   readonly #shares = new Map<number, readonly Share[]>();
-  readonly #mappings = new Map<string, readonly Mapping[]>();
+  readonly #mappings = new Map<string, readonly LocalFunction[]>();
   /** The lagging boxes that `newlyClosed` has met. */
   readonly #met = new Rows();
 
-  constructor(frame: Frame) {
+  constructor(frame: RenumberingContext) {
     this.#frame = frame;
     this.#sets = frame.space.sets;
     this.#cells = frame.clock.variable.slots.map((slot) => this.#sets.components.cellAt[slot]);
@@ -76,7 +76,7 @@ export class Closing {
     return this.#roundsIn(members, this.#cells[0], ALL_FIELDS);
   }
 
-  #image(box: Box, mappings: readonly Mapping[]): Box {
+  #image(box: Box, mappings: readonly LocalFunction[]): Box {
     const image = box.slice();
     for (const mapping of mappings)
       image[mapping.component] = this.#sets.image(box[mapping.component], mapping);
@@ -117,7 +117,7 @@ export class Closing {
     });
   }
 
-  #sharesOf(set: number, cell: Cell): readonly Share[] {
+  #sharesOf(set: number, cell: ComponentSlot): readonly Share[] {
     return cached(this.#shares, set, () => {
       const members = this.#sets.sets.list(set);
       const byRounds = groups(members, (local) => this.#roundsIn([local], cell, ALL_FIELDS).join());
@@ -128,7 +128,7 @@ export class Closing {
     });
   }
 
-  #shareOf(members: number[], cell: Cell): Share {
+  #shareOf(members: number[], cell: ComponentSlot): Share {
     return {
       component: cell.component,
       rounds: this.#roundsIn(members, cell, ALL_FIELDS),
@@ -137,13 +137,13 @@ export class Closing {
     };
   }
 
-  #roundsIn(members: readonly number[], cell: Cell, mask: FieldMask): number[] {
+  #roundsIn(members: readonly number[], cell: ComponentSlot, mask: FieldMask): number[] {
     const { occurrences } = this.#frame;
     const rounds = members.flatMap((local) => occurrences.inRecord(this.#sets.partIn(local, cell), mask));
     return ascending(rounds).filter((round) => round !== LAGGING);
   }
 
-  #laggingAt({ component, slot, position }: Cell): Mapping {
+  #laggingAt({ component, slot, position }: ComponentSlot): LocalFunction {
     const { clock, numbers } = this.#frame;
     const links = this.#sets.components.cellsOf[component].filter(
       ({ variable }) => variable === clock.network,
@@ -157,7 +157,7 @@ export class Closing {
     });
   }
 
-  #mappingsFor(numbering: Numbering): Mapping[] {
+  #mappingsFor(numbering: Numbering): LocalFunction[] {
     const frame = this.#frame;
     const ofCentre = this.#mapping(CENTRE, (row) => {
       for (const variable of frame.histories) {
@@ -174,7 +174,7 @@ export class Closing {
   }
 
   /** Returns a memoized mapping that changes the row of a local state. */
-  #mapping(component: number, change: (row: number[]) => void): Mapping {
+  #mapping(component: number, change: (row: number[]) => void): LocalFunction {
     const { locals } = this.#sets;
     const results = new Map<number, number>();
     return this.#sets.mapping(component, (local) =>

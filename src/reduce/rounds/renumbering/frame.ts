@@ -16,7 +16,7 @@ import {
   maskOf,
   NO_FIELDS,
 } from "../../sets/field-mask.ts";
-import type { Clock } from "../clock.ts";
+import type { RoundFunctions } from "../clock.ts";
 import { entriesOf, merged } from "./by-round.ts";
 import { INITIAL_MAX, LAGGING, type Numbering } from "./numbers.ts";
 import { Occurrences } from "./occurrences.ts";
@@ -33,9 +33,9 @@ interface Keeping {
   readonly fields: FieldMask;
 }
 
-export class Frame {
+export class RenumberingContext {
   readonly space: BoxSpace;
-  readonly clock: Clock;
+  readonly clock: RoundFunctions;
   readonly definition: RenumberDefinition;
   readonly numbers: TestNumbers;
   readonly occurrences: Occurrences;
@@ -48,7 +48,7 @@ export class Frame {
   readonly #firstRecord: number;
   readonly #keepings = new Map<number, Keeping>();
 
-  constructor(space: BoxSpace, clock: Clock, { definition, starts }: FrameSetup) {
+  constructor(space: BoxSpace, clock: RoundFunctions, { definition, starts }: FrameSetup) {
     const { parts, model } = space.engine;
     const record = starts[0][clock.variable.firstSlot];
     const initial = clock.ofRecord(record);

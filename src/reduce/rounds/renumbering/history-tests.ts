@@ -8,15 +8,15 @@ import type { StateVariable } from "../../../spec/state/state-variable.ts";
 import { breaksRounds } from "../../reduce-off.ts";
 import type { Append } from "../events.ts";
 import { entriesOf, StandIns } from "./by-round.ts";
-import { type Frame, supposed } from "./frame.ts";
+import { type RenumberingContext, supposed } from "./frame.ts";
 import { ascending, type Numbering, ONLY_ORDER } from "./numbers.ts";
 
 type Batch = Omit<Append, "history">;
 
 export class HistoryTests {
-  readonly #frame: Frame;
+  readonly #frame: RenumberingContext;
 
-  constructor(frame: Frame) {
+  constructor(frame: RenumberingContext) {
     this.#frame = frame;
   }
 

@@ -9,7 +9,7 @@ import type { RenumberDefinition } from "../../../spec/model/definitions.ts";
 import type { StateVariable } from "../../../spec/state/state-variable.ts";
 import { isValueObject, value } from "../../../spec/values/value.ts";
 import { type FieldMask, hasField } from "../../sets/field-mask.ts";
-import type { Clock } from "../clock.ts";
+import type { RoundFunctions } from "../clock.ts";
 import { entriesOf } from "./by-round.ts";
 import { ascending, type Numbering } from "./numbers.ts";
 
@@ -22,7 +22,7 @@ interface Access {
 }
 
 /** The interned values of one field, or of one kind of part. Results are memoized. */
-export class Values {
+export class InternedValues {
   readonly #access: Access;
   readonly #rounds = new Map<number, readonly number[]>();
   readonly #renumbered = new Map<string, number>();
@@ -55,24 +55,24 @@ export class Values {
 }
 
 export interface HistoryValues {
-  readonly whole: Values;
+  readonly whole: InternedValues;
   /** Like `whole`, but omits the keys of a history that is kept by round. */
-  readonly content: Values;
-  readonly events: Values;
+  readonly content: InternedValues;
+  readonly events: InternedValues;
 }
 
 export class Occurrences {
-  readonly messages: Values;
+  readonly messages: InternedValues;
   readonly #parts: PartStore;
   readonly #records: number;
   readonly #definition: RenumberDefinition;
   readonly #initial: number;
-  readonly #fields = new Map<string, Values>();
+  readonly #fields = new Map<string, InternedValues>();
   readonly #histories = new Map<StateVariable, HistoryValues>();
 
   constructor(
     parts: PartStore,
-    { variable, network }: Clock,
+    { variable, network }: RoundFunctions,
     definition: RenumberDefinition,
     initial: number,
   ) {
@@ -80,7 +80,7 @@ export class Occurrences {
     this.#records = variable.ordinal;
     this.#definition = definition;
     this.#initial = initial;
-    this.messages = new Values({
+    this.messages = new InternedValues({
       decode: (id) => parts.message(network.ordinal, id),
       encode: (made) => parts.internMessage(network.ordinal, made),
       replaced: (given, replace) => this.#replaced(given, false, replace),
@@ -135,7 +135,7 @@ export class Occurrences {
     return this.#parts.internOperationWords(slot, code, renumbered);
   }
 
-  #operandsOf(variable: StateVariable): Values | null {
+  #operandsOf(variable: StateVariable): InternedValues | null {
     if (variable.role === "history") return this.history(variable).events;
     return variable.network === null ? null : this.messages;
   }
@@ -144,7 +144,7 @@ export class Occurrences {
     return this.#parts.shapeAt(this.#parts.kinds[this.#records], record).positions;
   }
 
-  #field(name: string): Values {
+  #field(name: string): InternedValues {
     return (
       this.#fields.get(name) ??
       cached(this.#fields, name, () =>
@@ -155,9 +155,9 @@ export class Occurrences {
     );
   }
 
-  #ofKind(kind: number, replaced: Access["replaced"]): Values {
+  #ofKind(kind: number, replaced: Access["replaced"]): InternedValues {
     const parts = this.#parts;
-    return new Values({
+    return new InternedValues({
       decode: (id) => parts.value(kind, id),
       encode: (made) => parts.intern(kind, made),
       replaced,

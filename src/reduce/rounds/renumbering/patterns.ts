@@ -10,10 +10,10 @@ import type { Permutation } from "../../../engine/symmetry/permutation.ts";
 import { CENTRE } from "../../sets/components.ts";
 import { type FieldMask, hasField } from "../../sets/field-mask.ts";
 import { hasInterchangeableNodes } from "../compact/box-renamings.ts";
-import type { Frame } from "./frame.ts";
+import type { RenumberingContext } from "./frame.ts";
 
 /** A call of an action, with the record of the node that acts. */
-export interface Case {
+export interface CallWithRecord {
   readonly instance: Instance;
   readonly message: number;
   readonly slot: number;
@@ -21,11 +21,11 @@ export interface Case {
 }
 
 export class Patterns {
-  readonly #frame: Frame;
+  readonly #frame: RenumberingContext;
   /** By node: its number among the scalarset members. Empty if the spec can tell the nodes apart. */
   readonly #names: ReadonlyMap<unknown, number>;
 
-  constructor(frame: Frame) {
+  constructor(frame: RenumberingContext) {
     const { engine, sets } = frame.space;
     const mayPick = engine.model.picksByOrder || memoizesCalls(engine.model, false);
     const nodes = hasInterchangeableNodes(frame.space) && !mayPick ? sets.components.nodes : [];
@@ -34,12 +34,12 @@ export class Patterns {
   }
 
   /** Returns a text that only the cases with the same instance, message and values of these fields share. */
-  ofCase({ instance, message, slot, record }: Case, fields: FieldMask): string {
+  ofCase({ instance, message, slot, record }: CallWithRecord, fields: FieldMask): string {
     return `instance ${instance.ordinal} ${slot} ${message} ${this.#valuesIn(record, fields)}`;
   }
 
   /** Like `ofCase`, up to a renaming. Returns null unless the node and all parameters are interchangeable nodes. */
-  ofRenamedCase(one: Case, fields: FieldMask): string | null {
+  ofRenamedCase(one: CallWithRecord, fields: FieldMask): string | null {
     const { space, clock } = this.#frame;
     const { parts } = space.engine;
     const { instance } = one;
@@ -82,7 +82,7 @@ export class Patterns {
   }
 
   /** Puts the named nodes first, and sorts the others by their signatures in the record. Any renaming would be sound. */
-  #sortingOf({ slot, record }: Case, named: readonly number[]): Permutation {
+  #sortingOf({ slot, record }: CallWithRecord, named: readonly number[]): Permutation {
     const { parts, memory } = this.#frame.space.engine;
     const start = parts.signaturesAt(this.#frame.clock.variable.ordinal, record, slot);
     const sorted = [...this.#names.values()].sort(

@@ -13,7 +13,7 @@ import type { AskedCheck } from "../../../engine/properties/checks.ts";
 import { breaksRounds } from "../../reduce-off.ts";
 import { maskOf } from "../../sets/field-mask.ts";
 import { entriesOf, StandIns } from "./by-round.ts";
-import { type Frame, supposed } from "./frame.ts";
+import { type RenumberingContext, supposed } from "./frame.ts";
 import { ascending, LAGGING, LAGGING_REMEDY, type Numbering, ONLY_ORDER, OPEN } from "./numbers.ts";
 import { Patterns } from "./patterns.ts";
 
@@ -25,7 +25,7 @@ interface Answered {
 }
 
 export class PropertyTests {
-  readonly #frame: Frame;
+  readonly #frame: RenumberingContext;
   readonly #tested = new Map<CheckInstance, Set<string>>();
   readonly #patterns: Patterns;
   /** The patterns whose tests cover all their renamings. */
@@ -33,7 +33,7 @@ export class PropertyTests {
   /** Whether any evaluation of the current test has read the order of ids. */
   #hasReadOrder = false;
 
-  constructor(frame: Frame) {
+  constructor(frame: RenumberingContext) {
     this.#frame = frame;
     this.#patterns = new Patterns(frame);
   }
@@ -151,7 +151,7 @@ export class PropertyTests {
 }
 
 /** Returns the reads that decide an answer, without the records that the property gets but does not use. */
-export function usedReads(asked: AskedCheck, { space }: Frame): readonly Read[] {
+export function usedReads(asked: AskedCheck, { space }: RenumberingContext): readonly Read[] {
   const { parts } = space.engine;
   return answered(asked, parts.observed(asked.before), parts.observed(asked.after)).recorder.reads;
 }

@@ -8,22 +8,22 @@
  */
 import { writesOf } from "../../../engine/transitions/action-evaluations.ts";
 import { breaksRounds } from "../../reduce-off.ts";
-import type { Call } from "../../sets/calls.ts";
+import type { BoxCall } from "../../sets/calls.ts";
 import type { EvaluatedRow } from "../../sets/evaluated-row.ts";
 import type { FieldMask } from "../../sets/field-mask.ts";
-import type { View } from "../../sets/local-sets.ts";
+import type { SlotView } from "../../sets/local-sets.ts";
 import type { LagFacts } from "../compact/deposed.ts";
 import { LaggingChecks } from "../compact/lagging-checks.ts";
-import { Learner } from "../relaxed/learner.ts";
+import { RelaxationLearner } from "../relaxed/learner.ts";
 import type { Relaxation } from "../relaxed/relaxation.ts";
 import { ActionTests, type TestTaker } from "./action-tests.ts";
 import { Closing } from "./closing.ts";
-import type { Frame } from "./frame.ts";
+import type { RenumberingContext } from "./frame.ts";
 import { HistoryTests } from "./history-tests.ts";
 import { ascending, LAGGING, type Numbering, OPEN } from "./numbers.ts";
 import { PropertyTests } from "./property-tests.ts";
 
-export interface Delivery {
+export interface MessageAndReceiver {
   readonly message: number;
   readonly record: number;
 }
@@ -44,11 +44,15 @@ export class Renumbering {
   readonly histories: HistoryTests;
   readonly lagging: LaggingChecks;
   /** Null if the search is exact. */
-  readonly learner: Learner | null;
-  readonly frame: Frame;
+  readonly learner: RelaxationLearner | null;
+  readonly frame: RenumberingContext;
 
-  constructor(frame: Frame, start: Int32Array, { lagFacts, taker, relaxation }: RenumberingSetup) {
-    this.learner = relaxation && new Learner(frame, relaxation, start);
+  constructor(
+    frame: RenumberingContext,
+    start: Int32Array,
+    { lagFacts, taker, relaxation }: RenumberingSetup,
+  ) {
+    this.learner = relaxation && new RelaxationLearner(frame, relaxation, start);
     this.frame = frame;
     this.closing = new Closing(frame);
     this.actions = new ActionTests(frame, start, taker, this.learner);
@@ -67,7 +71,7 @@ export class Renumbering {
   }
 
   /** Tests an evaluation of an action. Returns further reads that the search must distinguish. */
-  testAction({ instance, message }: Call, state: Int32Array, { reads, writes }: EvaluatedRow): View[] {
+  testAction({ instance, message }: BoxCall, state: Int32Array, { reads, writes }: EvaluatedRow): SlotView[] {
     const { clock, space } = this.frame;
     const { cellAt } = space.sets.components;
     const { slots } = clock.variable;
@@ -82,7 +86,7 @@ export class Renumbering {
   }
 
   /** Returns the forms in which a message can reach a record of a later round. Only the fields in `mask` matter. */
-  staleForms({ message, record }: Delivery, mask: FieldMask): Delivery[] {
+  staleForms({ message, record }: MessageAndReceiver, mask: FieldMask): MessageAndReceiver[] {
     const { clock, occurrences, numbers } = this.frame;
     // The messages of other rounds come from steps that the search has evaluated, but not taken.
     const isSent = [OPEN, numbers.initial].includes(clock.ofMessage(message));

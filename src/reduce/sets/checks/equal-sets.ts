@@ -12,7 +12,7 @@ import { Renaming } from "../../../engine/symmetry/renamings.ts";
 import { membersOf } from "../../../spec/values/ids.ts";
 import type { BoxSpace } from "../box-space.ts";
 import { CENTRE } from "../components.ts";
-import { type Box, type Mapping, NONE } from "../local-sets.ts";
+import { type Box, type LocalFunction, NONE } from "../local-sets.ts";
 import { ABSENT, Rows } from "../tables.ts";
 
 /** Stands in a key for any value that a renaming may change. */
@@ -32,7 +32,7 @@ export class EqualSets {
   /** The nodes of each scalarset. */
   readonly #scalarsets: readonly (readonly Member[])[];
   /** By pair of members, and then by component: the mapping that swaps the two in a local state. */
-  readonly #swaps = new Map<number, readonly Mapping[]>();
+  readonly #swaps = new Map<number, readonly LocalFunction[]>();
   readonly #keys = new Rows();
   /** By the text of KeyFields, and then by set: the keys of its members in ascending order. */
   readonly #keysOfSets = new Map<string, Map<number, readonly number[]>>();
@@ -83,7 +83,7 @@ export class EqualSets {
   }
 
   /** A mapping omits a local state whose image the search has not met. No set has that image. */
-  #swapOf(one: Member, other: Member): Mapping[] {
+  #swapOf(one: Member, other: Member): LocalFunction[] {
     const { sets, engine } = this.#space;
     const { model, parts } = engine;
     const swap = new Renaming(model, parts.names, parts.names.swap(one.name, other.name));

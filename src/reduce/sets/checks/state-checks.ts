@@ -2,21 +2,26 @@
 
 import { cached, groups } from "../../../base/maps.ts";
 import type { Check, CheckInstance } from "../../../engine/properties/check.ts";
-import { type AskedCheck, type CheckAnswer, FOUND, type Path } from "../../../engine/properties/checks.ts";
+import {
+  type AnswerWithReads,
+  type AskedCheck,
+  type CheckAnswer,
+  FOUND,
+} from "../../../engine/properties/checks.ts";
 import { unfitSteps } from "../../reduce-off.ts";
-import type { Inquiry, LaggingChecks } from "../../rounds/compact/lagging-checks.ts";
+import type { AskableCheck, LaggingChecks } from "../../rounds/compact/lagging-checks.ts";
 import type { Readers } from "../../rounds/readers.ts";
 import type { BoxSpace } from "../box-space.ts";
-import type { LeafEvaluation, Tree } from "../box-trees.ts";
+import type { BoxTree, LeafEvaluation } from "../box-trees.ts";
 import { CENTRE } from "../components.ts";
-import type { Box, View } from "../local-sets.ts";
+import type { Box, SlotView } from "../local-sets.ts";
 import { EqualSets } from "./equal-sets.ts";
 
 /** Gets the name of a property, constraint or action that fails, or a goal or premise that is true. */
 export type OnFinding = (finding: string | Check) => void;
 
 /** An instance of a check on states. A step property is asked about the step from each state to itself. */
-export interface Question {
+export interface StateCheckInstance {
   readonly check: Check;
   readonly instance: CheckInstance;
   /** The slots that the instance has read. */
@@ -26,8 +31,8 @@ export interface Question {
 }
 
 interface Asking {
-  readonly question: Question;
-  readonly tree: Tree<CheckAnswer>;
+  readonly question: StateCheckInstance;
+  readonly tree: BoxTree<CheckAnswer>;
   readonly visit: (answer: CheckAnswer) => void;
 }
 
@@ -37,7 +42,7 @@ const ASKED: ReadonlySet<string> = new Set(["invariant", "step", "reachable", "p
 const ANSWERS_MAX = 100;
 
 export class StateChecks {
-  readonly questions: readonly Question[];
+  readonly questions: readonly StateCheckInstance[];
   /** Grows whenever a step property reads a new slot, or turns out to be irreflexive. */
   stepVersion = 0;
   /** Watches the reads of properties; null without rounds. */
@@ -51,7 +56,7 @@ export class StateChecks {
   readonly #equalSets: EqualSets;
   readonly #constraints: readonly Check[];
   /** A leaf has the FOUND bits of each constraint. */
-  readonly #constraintTree: Tree<readonly number[]>;
+  readonly #constraintTree: BoxTree<readonly number[]>;
 
   // The current box before any walk has narrowed it, and the progress of the current check in it.
   #whole: Box = [];
@@ -116,9 +121,9 @@ export class StateChecks {
   }
 
   /** Evaluates an instance in a state or on a step, and shows that to the watchers. */
-  pathOf(asked: AskedCheck): Path {
+  pathOf(asked: AskedCheck): AnswerWithReads {
     const { engine, watchers } = this.#space;
-    const evaluate = (): Path => {
+    const evaluate = (): AnswerWithReads => {
       const path = engine.checks.pathOf(asked.check, asked.instance, asked.before, asked.after);
       watchers.propertyReads?.note(asked, path);
       return path;
@@ -160,7 +165,7 @@ export class StateChecks {
       this.#hasSortedState = this.#equalSets.sortedTest(check, this.#whole);
   }
 
-  #note(question: Question, answer: CheckAnswer): void {
+  #note(question: StateCheckInstance, answer: CheckAnswer): void {
     const { check } = question;
     this.#count(check);
     const { checks } = this.#space.engine;
@@ -196,8 +201,8 @@ export class StateChecks {
     throw unfitSteps(`${subject} ${check.name} throws in some states`);
   }
 
-  #ask({ check, instance, slots }: Question, state: Int32Array): LeafEvaluation<CheckAnswer> {
-    const reads: View[] = [];
+  #ask({ check, instance, slots }: StateCheckInstance, state: Int32Array): LeafEvaluation<CheckAnswer> {
+    const reads: SlotView[] = [];
     let answer = this.#answer(check, instance, state, reads);
     // A premise may throw for one instance if it is true for another.
     if (check.kind === "premise" && answer instanceof Error)
@@ -209,21 +214,21 @@ export class StateChecks {
     return { reads, leaf: () => answer };
   }
 
-  #askingAfterEvent(question: Question, centre: number, lagging: LaggingChecks): Asking {
+  #askingAfterEvent(question: StateCheckInstance, centre: number, lagging: LaggingChecks): Asking {
     const { sets, trees } = this.#space;
     const { check, instance } = question;
     const tree = trees.tree((state) => {
       const earlier = state.slice();
       for (const cell of sets.components.cellsOf[CENTRE])
         earlier[cell.slot] = sets.partIn(sets.firstOf(centre), cell);
-      const reads: View[] = [];
+      const reads: SlotView[] = [];
       const answer = lagging.answerAfterEvent(this.#inquiryOf(check, instance, reads), state, earlier);
       return { reads, leaf: () => answer };
     });
     return { question, tree, visit: (answer) => this.#noteInvariant(check, answer) };
   }
 
-  #inquiryOf(check: Check, instance: CheckInstance, reads: View[]): Inquiry {
+  #inquiryOf(check: Check, instance: CheckInstance, reads: SlotView[]): AskableCheck {
     return {
       check,
       instance,
@@ -233,9 +238,9 @@ export class StateChecks {
   }
 
   #askConstraints(state: Int32Array): LeafEvaluation<readonly number[]> {
-    const reads: View[] = [];
+    const reads: SlotView[] = [];
     const found = this.#constraints.map((check) => {
-      const own: View[] = [];
+      const own: SlotView[] = [];
       const answer = this.#answer(check, check.instances[0], state, own);
       this.#space.locality.noteConstraint(check.name, own);
       reads.push(...own);
@@ -245,7 +250,7 @@ export class StateChecks {
   }
 
   /** Evaluates an instance in a state, and appends its reads to `reads`. */
-  #answer(check: Check, instance: CheckInstance, state: Int32Array, reads: View[]): CheckAnswer {
+  #answer(check: Check, instance: CheckInstance, state: Int32Array, reads: SlotView[]): CheckAnswer {
     const { engine, trees, watchers } = this.#space;
     watchers.slowness.noteEvaluation(check);
     const lagging = this.#readers?.lagging ?? null;

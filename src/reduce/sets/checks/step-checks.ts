@@ -11,26 +11,26 @@ import { equalWords } from "../../../engine/parts/words.ts";
 import { instanceOn } from "../../../engine/properties/check.ts";
 import { FOUND } from "../../../engine/properties/checks.ts";
 import type { BoxSpace } from "../box-space.ts";
-import type { LeafEvaluation, Tree } from "../box-trees.ts";
-import type { Effect } from "../calls.ts";
+import type { BoxTree, LeafEvaluation } from "../box-trees.ts";
+import type { CallEffect } from "../calls.ts";
 import type { Closure } from "../closure.ts";
-import type { Box, View } from "../local-sets.ts";
+import type { Box, SlotView } from "../local-sets.ts";
 import { PairMap } from "../tables.ts";
-import type { OnFinding, Question, StateChecks } from "./state-checks.ts";
+import type { OnFinding, StateCheckInstance, StateChecks } from "./state-checks.ts";
 
 /** The questions about one effect. A leaf has FOUND bits. */
 interface Concerned {
   /** The `stepVersion` for which `questions` is complete. */
   version: number;
-  questions: readonly Question[];
-  readonly trees: Map<Question, Tree<number>>;
+  questions: readonly StateCheckInstance[];
+  readonly trees: Map<StateCheckInstance, BoxTree<number>>;
 }
 
 export class StepChecks {
   readonly #space: BoxSpace;
   readonly #states: StateChecks;
   readonly #onFinding: OnFinding;
-  readonly #questions: readonly Question[];
+  readonly #questions: readonly StateCheckInstance[];
   /** By the id of an effect. */
   readonly #concerned: Concerned[] = [];
   /** By local state or set, and by context: the `stepVersion` at which its local steps passed without other components. */
@@ -50,7 +50,7 @@ export class StepChecks {
   }
 
   /** Checks the step with this effect from each state of a box. */
-  check(box: Box, effect: Effect): void {
+  check(box: Box, effect: CallEffect): void {
     if (!this.hasQuestions) return;
     const { engine, trees } = this.#space;
     const concerned = this.#concernedBy(effect);
@@ -96,7 +96,7 @@ export class StepChecks {
     return trees.readsOutside(component) + this.#failureCount === before;
   }
 
-  #concernedBy(effect: Effect): Concerned {
+  #concernedBy(effect: CallEffect): Concerned {
     this.#concerned[effect.id] ??= { version: -1, questions: [], trees: new Map() };
     const concerned = this.#concerned[effect.id];
     if (concerned.version === this.#states.stepVersion) return concerned;
@@ -111,26 +111,30 @@ export class StepChecks {
   }
 
   /** Returns the slots that an effect may change: those that it writes, and the links that `m.ignore` then shortens. */
-  #changedBy({ steps }: Effect): number[] {
+  #changedBy({ steps }: CallEffect): number[] {
     const { linksAt } = this.#space.engine.ignored;
     const written = [...steps].filter((_, at) => at % 2 === 0);
     return [...new Set(written.flatMap((slot) => [slot, ...linksAt[slot].map((link) => link.slot)]))];
   }
 
   /** Returns the reads before a step that decide the value of a changed slot after it. */
-  #sourcesOf(slot: number): View[] {
+  #sourcesOf(slot: number): SlotView[] {
     const { engine, trees } = this.#space;
     const links = engine.ignored.linksAt[slot].filter((link) => link.slot === slot);
     return [slot, ...links.map(({ receiver }) => receiver)].map((source) => trees.view(source));
   }
 
-  #ask({ check, instance }: Question, effect: Effect, before: Int32Array): LeafEvaluation<number> {
+  #ask(
+    { check, instance }: StateCheckInstance,
+    effect: CallEffect,
+    before: Int32Array,
+  ): LeafEvaluation<number> {
     const { engine, trees } = this.#space;
     const changed = this.#changedBy(effect);
     // These reads decide whether the step is possible, and whether it is a stuttering step. The budgets decide neither,
     // because the caller has tested them. A read of one would prevent its subsumption.
     const deciding = changed.filter((slot) => engine.transitions.isBudget[slot] === 0);
-    const wholeStep = (): View[] => deciding.flatMap((slot) => this.#sourcesOf(slot));
+    const wholeStep = (): SlotView[] => deciding.flatMap((slot) => this.#sourcesOf(slot));
     const after = engine.transitions.replay.applyTo(effect.steps, before);
     const isStuttering = after !== null && equalWords(before, 0, after, after.length);
     if (after === null || (isStuttering && !check.stuttering.has(effect.action)))

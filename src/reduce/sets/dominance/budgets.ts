@@ -8,14 +8,14 @@ import { cached } from "../../../base/maps.ts";
 import type { PartStore } from "../../../engine/parts/part-store.ts";
 import { claimsIn } from "../../../spec/state/budgets.ts";
 import type { BoxSpace } from "../box-space.ts";
-import { CENTRE, type Cell } from "../components.ts";
-import type { LocalSets, Mapping } from "../local-sets.ts";
+import { CENTRE, type ComponentSlot } from "../components.ts";
+import type { LocalFunction, LocalSets } from "../local-sets.ts";
 
-export class Budgets {
+export class BudgetSubsumption {
   readonly #sets: LocalSets;
   readonly #parts: PartStore;
-  readonly #cells: readonly Cell[];
-  readonly #refilling: Mapping;
+  readonly #cells: readonly ComponentSlot[];
+  readonly #refilling: LocalFunction;
   /** By centre: the amount that is left of each budget. */
   readonly #amounts = new Map<number, readonly number[]>();
 

@@ -4,7 +4,7 @@
  */
 import type { Engine } from "../../../engine/engine.ts";
 import { avalanche, withRoomFor } from "../../../engine/parts/words.ts";
-import type { Cell } from "../components.ts";
+import type { ComponentSlot } from "../components.ts";
 import type { LocalSets } from "../local-sets.ts";
 import { ABSENT, hashOfPair, IdMap } from "../tables.ts";
 
@@ -90,7 +90,7 @@ export class Sketches {
       words[start + name] = 1 << hashOfPair(shape, words[start + name]);
   }
 
-  #orbitOf({ variable, slot, isOutbox }: Cell): number {
+  #orbitOf({ variable, slot, isOutbox }: ComponentSlot): number {
     const { firstName } = this.#engine.parts.names;
     let orbit = hashOfPair(variable.ordinal + 1, Number(isOutbox));
     for (const [at, position] of variable.ownersAt(slot).entries())

@@ -4,7 +4,7 @@
  */
 
 import type { TraceStep } from "../../../engine/step/trace.ts";
-import type { Failure } from "../../../report/formats/page-data.ts";
+import type { ShownFailure } from "../../../report/formats/page-data.ts";
 import type { MessageCopy } from "../../../report/messages.ts";
 
 /** The number of steps of the causal chain to show, not counting faults. About this many rows fit on a screen. */
@@ -16,7 +16,7 @@ const GAP_MAX = 2;
 export function chainOf(
   steps: readonly TraceStep[],
   copies: readonly MessageCopy[],
-  failure: Failure | null,
+  failure: ShownFailure | null,
 ): ReadonlyMap<number, number> {
   const causes = failure?.causes ?? [];
   const distances = new Map<number, number>();
@@ -43,7 +43,7 @@ export function chainOf(
 export function mostRelevant(
   steps: readonly TraceStep[],
   chain: ReadonlyMap<number, number>,
-  failure: Failure | null,
+  failure: ShownFailure | null,
 ): ReadonlySet<number> {
   const nearest = [...chain].sort(([a, near], [b, far]) => near - far || b - a).map(([step]) => step);
   const marked = steps.filter(({ step, fault, relevant }) => relevant || (fault && chain.has(step)));

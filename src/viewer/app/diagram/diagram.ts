@@ -5,7 +5,7 @@
 
 import { groups } from "../../../base/maps.ts";
 import type { Itf, TraceStep } from "../../../engine/step/trace.ts";
-import type { ShownTrace, Subject } from "../../../report/formats/page-data.ts";
+import type { PageHeader, ShownTrace } from "../../../report/formats/page-data.ts";
 import { mapEntries, recordFields, same, tupleItems } from "../../../report/itf.ts";
 import {
   followMessages,
@@ -20,10 +20,11 @@ import { type Lane, type Roles, rolesOf, sharedVariables } from "./lanes.ts";
 import { type MessageLabel, messageLabels } from "./message-labels.ts";
 
 /** The kind of mark that a step gets on its lane. */
-export type Look = "initial" | "local" | "delivery" | "fault" | "crash" | "restart" | "partition" | "heal";
+export type StepMarkKind =
+  "initial" | "local" | "delivery" | "fault" | "crash" | "restart" | "partition" | "heal";
 
 export interface StepMark {
-  readonly look: Look;
+  readonly look: StepMarkKind;
   /** The lane that acts in this step. Null for the initial state, and if the diagram has no lanes. */
   readonly lane: string | null;
   /** The nodes that the step involves: senders, receivers, arguments, and nodes whose state changed. */
@@ -48,7 +49,7 @@ export interface Diagram {
 
 export function diagramOf(
   { steps, failure }: Pick<ShownTrace, "steps" | "failure">,
-  subject: Subject,
+  subject: PageHeader,
 ): Diagram {
   const copies = followMessages(steps, subject);
   const nodes = nodesOf(subject, copies);
@@ -80,7 +81,7 @@ export function diagramOf(
   };
 }
 
-const LOOKS: Readonly<Record<NonNullable<TraceStep["faultKind"]>, Look>> = {
+const LOOKS: Readonly<Record<NonNullable<TraceStep["faultKind"]>, StepMarkKind>> = {
   crash: "crash",
   restart: "restart",
   amnesia: "restart",
@@ -100,7 +101,7 @@ function markOf(
   step: TraceStep,
   before: TraceStep | null,
   { nodes, variables }: { readonly nodes: readonly string[]; readonly variables: readonly string[] },
-  subject: Subject,
+  subject: PageHeader,
 ): StepMark {
   if (before === null) return { look: "initial", lane: null, concerns: new Set() };
   const isNode = (name: string | null): name is string => name !== null && nodes.includes(name);
@@ -122,7 +123,7 @@ function markOf(
   return { look, lane, concerns };
 }
 
-function faultLook({ faultKind }: TraceStep): Look {
+function faultLook({ faultKind }: TraceStep): StepMarkKind {
   return LOOKS[faultKind ?? "other"] ?? "fault";
 }
 
@@ -136,7 +137,7 @@ function namesIn(value: Itf): string[] {
 }
 
 /** Returns the nodes whose entry in some per-node variable changed in a step. Ignores network variables. */
-function changedOwners(before: TraceStep, after: TraceStep, { networks, declared }: Subject): string[] {
+function changedOwners(before: TraceStep, after: TraceStep, { networks, declared }: PageHeader): string[] {
   const skipped = [...networks, ...networksIn([after])];
   return Object.entries(after.state).flatMap(([name, value]) => {
     const old = before.state[name];
@@ -165,7 +166,7 @@ function overtakenOf(copies: readonly MessageCopy[]): Set<number> {
   return new Set(overtaken.map(({ id }) => id));
 }
 
-export interface Filter {
+export interface DiagramFilter {
   /** The lanes to hide. A step is hidden too if it involves only hidden lanes. */
   readonly hiddenLanes: ReadonlySet<string>;
   /** Shows only the main steps of the causal chain. If the chain is unknown, shows the steps marked `relevant`. */
@@ -173,7 +174,7 @@ export interface Filter {
 }
 
 /** Returns the positions of the steps to show, in order. The first, the last and the differing step are always shown. */
-export function shownSteps(steps: readonly TraceStep[], diagram: Diagram, filter: Filter): number[] {
+export function shownSteps(steps: readonly TraceStep[], diagram: Diagram, filter: DiagramFilter): number[] {
   const { hiddenLanes, causeOnly } = filter;
   return Array.from(steps.keys()).filter((at) => {
     if (at === 0 || at === steps.length - 1) return true;

@@ -5,8 +5,8 @@
 
 import { cached } from "../../../base/maps.ts";
 import type { Itf, TraceStep } from "../../../engine/step/trace.ts";
-import { type Change, changesOf, isSetChange, itemTexts } from "../../../report/changes.ts";
-import type { Failure, Subject } from "../../../report/formats/page-data.ts";
+import { changesOf, isSetChange, itemTexts, type StateChange } from "../../../report/changes.ts";
+import type { PageHeader, ShownFailure } from "../../../report/formats/page-data.ts";
 import { format, recordFields } from "../../../report/itf.ts";
 import { networksIn } from "../../../report/messages.ts";
 import { entriesByNode } from "../../../report/node-table.ts";
@@ -27,8 +27,8 @@ const VARIABLES_MAX = 4;
  */
 export function sharedVariables(
   steps: readonly TraceStep[],
-  { declared }: Subject,
-  failure: Failure | null,
+  { declared }: PageHeader,
+  failure: ShownFailure | null,
 ): string[] {
   const networks = networksIn(steps);
   const shared = declared.variables.filter(
@@ -68,7 +68,7 @@ export function valueChange(name: string, before: TraceStep | null, after: Trace
 }
 
 /** Describes a change briefly: `+n1 −n2`, `removed`, or the new value after `arrow`. */
-export function changeText(change: Change, arrow = "→ "): string {
+export function changeText(change: StateChange, arrow = "→ "): string {
   if (isSetChange(change))
     return [
       ...itemTexts(change, "added").map((text) => `+${text}`),
@@ -105,7 +105,7 @@ const USUAL_NAMES = ["role", "state", "status", "phase", "mode"];
  */
 export function rolesOf(
   steps: readonly TraceStep[],
-  { declared }: Subject,
+  { declared }: PageHeader,
   nodes: readonly string[],
 ): Roles | null {
   const ids = new Set(declared.idSets.flatMap(({ members }) => members));

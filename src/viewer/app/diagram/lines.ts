@@ -13,7 +13,7 @@ import type { MessageLabel } from "./message-labels.ts";
 /** The fate of a message. Each fate has its own line style and line end. */
 export type Fate = "received" | "overtaken" | "again" | "copy" | "lost" | "discarded" | "ignored";
 
-export interface Branch {
+export interface LineBranch {
   readonly copy: MessageCopy;
   readonly fate: Fate;
   /** The lane and the row in which the branch ends. */
@@ -23,32 +23,35 @@ export interface Branch {
   readonly place: number;
 }
 
-export interface Line {
+export interface MessageLine {
   /** The sender's lane, and the side of that lane on which the line runs. */
   readonly from: number;
-  readonly side: Side;
+  readonly side: LaneSide;
   /** Which of the parallel vertical tracks beside the lane the line uses. Track 0 is closest to the lane. */
   readonly track: number;
   /** The first and the last row. `start` lies between two rows if the sending step is hidden. */
   readonly start: number;
   readonly end: number;
   readonly label: MessageLabel;
-  readonly branches: readonly Branch[];
+  readonly branches: readonly LineBranch[];
   /** The receivers of the copies that are still in flight at the end of the trace. */
   readonly waiting: readonly string[];
 }
 
 /** -1 is left, 1 is right. */
-export type Side = -1 | 1;
+export type LaneSide = -1 | 1;
 
-type Draft = Omit<Mutable<Line>, "branches" | "waiting"> & { branches: Mutable<Branch>[]; waiting: string[] };
+type Draft = Omit<Mutable<MessageLine>, "branches" | "waiting"> & {
+  branches: Mutable<LineBranch>[];
+  waiting: string[];
+};
 
 export function linesOf(
   steps: readonly TraceStep[],
   diagram: Diagram,
   shown: readonly number[],
   lanes: readonly string[],
-): Line[] {
+): MessageLine[] {
   const first = steps[0]?.step ?? 0;
   const laneOf = new Map(lanes.map((name, at) => [name, at]));
   const lines = new Map<string, Draft>();
@@ -116,7 +119,7 @@ function givePlaces(lines: readonly Draft[]): void {
   }
 }
 
-export function trackCount(lines: readonly Line[], lane: number, side: Side): number {
+export function trackCount(lines: readonly MessageLine[], lane: number, side: LaneSide): number {
   return lines.reduce(
     (most, line) => (line.from === lane && line.side === side ? Math.max(most, line.track + 1) : most),
     0,

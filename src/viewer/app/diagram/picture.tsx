@@ -5,10 +5,10 @@ import { cached } from "../../../base/maps.ts";
 import type { UiState } from "../ui-state.ts";
 import { rowOf } from "./diagram.ts";
 import { valueChange } from "./lanes.ts";
-import type { Branch, Line } from "./lines.ts";
+import type { LineBranch, MessageLine } from "./lines.ts";
 import { courseOf, FOOT, type Places } from "./places.ts";
 import { across, FATE_STYLES, LaneMark, RoleBand } from "./shapes.tsx";
-import { BASELINES, type Measure, textsOf, type Value, valueText, valueWidth } from "./texts.ts";
+import { BASELINES, type LaneText, type Measure, textsOf, valueText, valueWidth } from "./texts.ts";
 import { isDrawn, type RowWindow } from "./window.ts";
 
 interface PictureProps {
@@ -37,7 +37,7 @@ export function Picture({ ui, places, rows, left }: PictureProps) {
     .filter(({ start, end }) => isDrawn(start, end, rows))
     .flatMap((line) => line.branches.map((branch) => ({ line, branch })))
     .filter(({ line, branch }) => isDrawn(line.start, branch.row, rows));
-  const isSelected = ({ copy }: Branch): boolean =>
+  const isSelected = ({ copy }: LineBranch): boolean =>
     [copy.sentAt, copy.receivedAt, copy.lostAt].includes(selected);
   const inFront = drawn.filter(({ branch }) => isSelected(branch));
   return (
@@ -94,11 +94,11 @@ export function measured(text: string, style: string): number {
 
 const measure: Measure = (text, isBold) => measured(text, `${isBold ? 700 : 400} 11.5px`);
 
-function valuesIn(ui: UiState, rows: RowWindow): Value[] {
+function valuesIn(ui: UiState, rows: RowWindow): LaneText[] {
   const steps = ui.steps.value;
   const lanes = [...ui.lanes.value.entries()].filter(([, { kind }]) => kind === "variable");
   return ui.shown.value.slice(rows.first, rows.end).flatMap((at, n) =>
-    lanes.flatMap(([lane, { name }]): Value[] => {
+    lanes.flatMap(([lane, { name }]): LaneText[] => {
       const text = valueChange(name, steps[at - 1] ?? null, steps[at]);
       return text === null ? [] : [{ row: rows.first + n, lane, text }];
     }),
@@ -144,7 +144,7 @@ function Lanes({ ui, places }: Pick<PictureProps, "ui" | "places">) {
 
 const CORNER = 7;
 
-function messageLine(line: Line, branch: Branch, places: Places, selected: boolean) {
+function messageLine(line: MessageLine, branch: LineBranch, places: Places, selected: boolean) {
   const { from, side, start } = line;
   const { fate, copy } = branch;
   const { x, y, end, last, inwards } = courseOf(line, branch, places);
@@ -167,7 +167,7 @@ function messageLine(line: Line, branch: Branch, places: Places, selected: boole
 }
 
 /** Draws a message that is still in flight at the end of the trace, as a short line that ends in a ring. */
-function stub({ from, side, start, track }: Line, places: Places) {
+function stub({ from, side, start, track }: MessageLine, places: Places) {
   const [x, y] = [places.xOf(from), places.yOf(start)];
   return (
     <g key={`${start} ${side} ${track}`} class="line waiting">
@@ -180,7 +180,7 @@ function stub({ from, side, start, track }: Line, places: Places) {
 interface MarksProps extends Pick<PictureProps, "ui" | "places"> {
   readonly at: number;
   readonly row: number;
-  readonly values: readonly Value[];
+  readonly values: readonly LaneText[];
 }
 
 /** Draws a step's mark on its lane, and the values that the step wrote to variable lanes. */

@@ -1,5 +1,5 @@
 /** Converts lanes, tracks and rows to pixel coordinates. */
-import { type Branch, type Line, type Side, trackCount } from "./lines.ts";
+import { type LaneSide, type LineBranch, type MessageLine, trackCount } from "./lines.ts";
 
 export type Places = ReturnType<typeof placesOf>;
 
@@ -15,7 +15,7 @@ const FIRST_TRACK = 17;
 const TRACK = 7;
 
 export function placesOf(
-  lines: readonly Line[],
+  lines: readonly MessageLine[],
   laneCount: number,
   gap: number,
   { height, middle }: typeof ROW,
@@ -32,7 +32,7 @@ export function placesOf(
     xOf,
     /** Returns the y coordinate of a row's mark. */
     yOf: (row: number) => row * height + middle,
-    trackOf: (lane: number, side: Side, track: number) =>
+    trackOf: (lane: number, side: LaneSide, track: number) =>
       xOf(lane) + side * (FIRST_TRACK + track * (rooms.get(`${lane} ${side}`) ?? TRACK)),
     /** Distance between lanes. */
     gap,
@@ -50,9 +50,9 @@ const PLACE = 5;
 const PLACE_MAX = 3;
 
 /** A branch starts at (x, y), runs down to `end`, and then crosses to `last` in the direction `inwards`. */
-type Course = Readonly<Record<"x" | "y" | "end" | "last", number> & { inwards: Side }>;
+type Course = Readonly<Record<"x" | "y" | "end" | "last", number> & { inwards: LaneSide }>;
 
-export function courseOf(line: Line, { fate, to, row, place }: Branch, places: Places): Course {
+export function courseOf(line: MessageLine, { fate, to, row, place }: LineBranch, places: Places): Course {
   const { from, side, track, start } = line;
   const x = places.trackOf(from, side, track);
   const tip = places.xOf(to) + side * HEAD_ROOM * (to === from ? 0.75 : -1);
@@ -61,6 +61,6 @@ export function courseOf(line: Line, { fate, to, row, place }: Branch, places: P
     y: places.yOf(start) + (Number.isInteger(start) ? SHOULDER : -places.rowHeight / 4),
     end: places.yOf(row) + Math.min(place, PLACE_MAX) * PLACE,
     last: fate === "lost" ? (x + tip) / 2 : tip,
-    inwards: to === from ? (-side as Side) : side,
+    inwards: to === from ? (-side as LaneSide) : side,
   };
 }

@@ -1,6 +1,6 @@
 /** The shapes of the diagram: marks on lanes, ends of lines, and small icons. */
 import type { ComponentChildren } from "preact";
-import type { Look } from "./diagram.ts";
+import type { StepMarkKind } from "./diagram.ts";
 import type { Fate } from "./lines.ts";
 
 interface FateStyle {
@@ -28,7 +28,7 @@ export const FATE_STYLES: Readonly<Record<Fate, FateStyle>> = {
 };
 
 interface LaneMarkProps {
-  readonly look: Look;
+  readonly look: StepMarkKind;
   readonly x: number;
   readonly y: number;
   readonly selected: boolean;

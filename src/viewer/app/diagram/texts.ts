@@ -6,7 +6,7 @@
 import { truncated } from "../../../base/text/layout.ts";
 import { type Diagram, rowOf } from "./diagram.ts";
 import type { Lane } from "./lanes.ts";
-import { FATE_TEXTS, type Line, type Side } from "./lines.ts";
+import { FATE_TEXTS, type LaneSide, type MessageLine } from "./lines.ts";
 import type { MessageLabel } from "./message-labels.ts";
 import { courseOf, type Places } from "./places.ts";
 import type { RowWindow } from "./window.ts";
@@ -30,7 +30,7 @@ type Level = keyof typeof BASELINES;
 const [ASCENT, DESCENT] = [11, 3];
 
 /** A value of a variable, written on its lane. */
-export interface Value {
+export interface LaneText {
   readonly row: number;
   readonly lane: number;
   readonly text: string;
@@ -58,10 +58,10 @@ const NETWORK = /^\w+: /;
 
 export interface Picture {
   readonly diagram: Diagram;
-  readonly lines: readonly Line[];
+  readonly lines: readonly MessageLine[];
   readonly lanes: readonly Lane[];
   readonly shown: readonly number[];
-  readonly values: readonly Value[];
+  readonly values: readonly LaneText[];
   readonly places: Places;
   readonly measure: Measure;
 }
@@ -100,7 +100,7 @@ export function textsOf(picture: Picture, { first, end }: RowWindow): PlacedText
   }
   for (const { start, from, side, waiting } of lines)
     if (waiting.length > 0) rows.get(start)?.take([places.xOf(from), places.xOf(from) + side * 18], [5, 17]);
-  const comesFrom = (row: number, lane: number): Side | null => {
+  const comesFrom = (row: number, lane: number): LaneSide | null => {
     const found = ends.find(({ branch }) => branch.row === row && branch.to === lane);
     return found === undefined ? null : sideOf(found.line, lane);
   };
@@ -108,12 +108,12 @@ export function textsOf(picture: Picture, { first, end }: RowWindow): PlacedText
     for (const { since, value } of kind === "node" ? (diagram.roles?.of.get(name) ?? []) : []) {
       const row = since === 0 ? undefined : rows.get(rowOf(shown, since));
       row?.block(places.xOf(at), LANE_ROOM);
-      const free: Side = comesFrom(row?.row ?? 0, at) === 1 ? -1 : 1;
+      const free: LaneSide = comesFrom(row?.row ?? 0, at) === 1 ? -1 : 1;
       row?.put({ kind: "role", note: "" }, { type: "", detail: value }, places.xOf(at), [
         ["above", free],
-        ["above", -free as Side],
+        ["above", -free as LaneSide],
         ["below", free],
-        ["below", -free as Side],
+        ["below", -free as LaneSide],
       ]);
     }
   // The label of a received message is placed first, because it explains the step.
@@ -127,7 +127,7 @@ export function textsOf(picture: Picture, { first, end }: RowWindow): PlacedText
     const length = Math.abs(places.trackOf(line.from, line.side, line.track) - places.xOf(to));
     const along = levels.map((level): Spot => [level, side, Math.max(MOVED_MAX, length - BETWEEN)]);
     const behindSender = levels.map((level): Spot => [level, side, length + MOVED_MAX]);
-    const wanted = [...along, ...levels.map((level): Spot => [level, -side as Side]), ...behindSender];
+    const wanted = [...along, ...levels.map((level): Spot => [level, -side as LaneSide]), ...behindSender];
     rows.get(branch.row)?.put({ kind: "message", note }, line.label, places.xOf(to), wanted);
   }
   for (const { start, from, side, waiting, label, branches } of lines) {
@@ -140,12 +140,12 @@ export function textsOf(picture: Picture, { first, end }: RowWindow): PlacedText
 }
 
 /** Returns the side from which a line reaches a lane. */
-function sideOf({ from, side }: Line, lane: number): Side {
-  return from === lane ? side : (-side as Side);
+function sideOf({ from, side }: MessageLine, lane: number): LaneSide {
+  return from === lane ? side : (-side as LaneSide);
 }
 
 /** A level, a side of a lane, and how far from the lane a label may begin there. */
-type Spot = readonly [level: Level, side: Side, reach?: number];
+type Spot = readonly [level: Level, side: LaneSide, reach?: number];
 type TextInfo = Pick<PlacedText, "kind" | "note">;
 
 type Row = ReturnType<typeof emptyRow>;
@@ -190,7 +190,11 @@ function emptyRow(row: number, rowWidth: number, measure: Measure) {
   }
 
   /** Returns the free stretches on one side of a lane, nearest first: where each begins, and its width. */
-  function gapsAt(level: Level, lane: number, side: Side): { readonly x: number; readonly room: number }[] {
+  function gapsAt(
+    level: Level,
+    lane: number,
+    side: LaneSide,
+  ): { readonly x: number; readonly room: number }[] {
     // Mirror the left side, so that the scan always goes towards greater coordinates.
     const edge = side > 0 ? rowWidth : 0;
     const spans = taken

@@ -8,11 +8,16 @@ import type { UiState } from "../ui-state.ts";
 import { announcementOf, endingText } from "../words.ts";
 import { Details } from "./details.tsx";
 import { Header, Toolbar } from "./header.tsx";
-import { type Key, listenToKeys } from "./keys.ts";
+import { type KeyBinding, listenToKeys } from "./keys.ts";
 import { Timeline } from "./timeline.tsx";
 
 /** Renders the viewer into `root`; call it once per page. A live page passes a `panel` to show above the details. */
-export function start(ui: UiState, root: HTMLElement, keys: readonly Key[], panel?: ComponentChildren): void {
+export function start(
+  ui: UiState,
+  root: HTMLElement,
+  keys: readonly KeyBinding[],
+  panel?: ComponentChildren,
+): void {
   followTheme(ui.theme);
   listenToKeys(ui, keys);
   addEventListener("beforeprint", () => {
@@ -27,7 +32,7 @@ export function start(ui: UiState, root: HTMLElement, keys: readonly Key[], pane
 
 interface AppProps {
   readonly ui: UiState;
-  readonly keys: readonly Key[];
+  readonly keys: readonly KeyBinding[];
   readonly panel?: ComponentChildren;
 }
 

@@ -7,9 +7,9 @@ import type { Itf, ItfState } from "../../../engine/step/trace.ts";
 import type { ValueChange } from "../../../report/changes.ts";
 import {
   commonItems,
-  type Entries,
   fieldText,
   format,
+  type ItfEntries,
   listItems,
   mapEntries,
   ownerText,
@@ -23,7 +23,7 @@ import { position } from "../../../report/notation.ts";
 
 export type Mark = "same" | "changed" | "added" | "removed";
 
-export interface Difference extends ValueChange {
+export interface MarkedChange extends ValueChange {
   /** The last segment of the path, as it is displayed: `log`, `[2]`, `n1`. */
   readonly label: string;
   readonly mark: Mark;
@@ -34,7 +34,7 @@ export function difference(
   path: string,
   before: Itf | undefined,
   after: Itf | undefined,
-): Difference {
+): MarkedChange {
   const mark =
     before === undefined
       ? "added"
@@ -47,7 +47,7 @@ export function difference(
 }
 
 /** Returns one node for each variable. If `before` is null (the initial state), all nodes are marked `same`. */
-export function differencesOf(before: ItfState | null, after: ItfState): Difference[] {
+export function differencesOf(before: ItfState | null, after: ItfState): MarkedChange[] {
   return viewsFirst(
     Object.entries(after).map(([name, value]) =>
       difference(name, name, before === null ? value : before[name], value),
@@ -56,7 +56,7 @@ export function differencesOf(before: ItfState | null, after: ItfState): Differe
 }
 
 /** Returns the children of a tree node. There are none for a leaf, or if the value's type changed in the step. */
-export function childrenOf({ path, before, after, mark }: Difference): Difference[] {
+export function childrenOf({ path, before, after, mark }: MarkedChange): MarkedChange[] {
   const kind = kindOf(after ?? before ?? null);
   if (kind === "leaf" || (mark === "changed" && kindOf(before!) !== kind)) return [];
   const [old, now] = [before ?? null, after ?? null];
@@ -76,7 +76,7 @@ export function hasParts(value: Itf | undefined): boolean {
 }
 
 /** Counts the changed leaves under a node. */
-export function changeCount(one: Difference): number {
+export function changeCount(one: MarkedChange): number {
   if (one.mark === "same") return 0;
   if (one.mark !== "changed") return 1;
   const children = childrenOf(one).filter(({ mark }) => mark !== "same");
@@ -84,7 +84,7 @@ export function changeCount(one: Difference): number {
 }
 
 /** Whether the node's path or one of its values contains `text`, ignoring case. */
-export function matches({ path, before, after }: Difference, text: string): boolean {
+export function matches({ path, before, after }: MarkedChange, text: string): boolean {
   const wanted = text.toLowerCase();
   const texts = [
     path,
@@ -104,16 +104,16 @@ function kindOf(value: Itf): Kind {
 }
 
 /** Returns the entries of a map or the fields of a record. A member of a set is its own key. */
-function entriesOf(value: Itf): Entries {
+function entriesOf(value: Itf): ItfEntries {
   const members = setMembers(value)?.map((member) => [member, member] as const);
   return mapEntries(value) ?? members ?? Object.entries(recordFields(value) ?? {});
 }
 
 function keyed(
-  before: Entries,
-  after: Entries,
+  before: ItfEntries,
+  after: ItfEntries,
   names: (key: Itf) => [label: string, path: string],
-): Difference[] {
+): MarkedChange[] {
   const old = new Map(before.map(([key, value]) => [JSON.stringify(key), value]));
   const now = new Set(after.map(([key]) => JSON.stringify(key)));
   const made = after.map(([key, value]) => difference(...names(key), old.get(JSON.stringify(key)), value));
@@ -127,8 +127,8 @@ function keyed(
  * Compares two lists item by item. A removal and an insertion at the same position count as one changed item. Items are
  * labelled with their index in `after`, or with their old index if they were removed.
  */
-function aligned(path: string, before: readonly Itf[], after: readonly Itf[]): Difference[] {
-  const made: Difference[] = [];
+function aligned(path: string, before: readonly Itf[], after: readonly Itf[]): MarkedChange[] {
+  const made: MarkedChange[] = [];
   const add = (at: number, old: Itf | undefined, now: Itf | undefined): void => {
     made.push(difference(`[${position(at)}]`, `${path}[${position(at)}]`, old, now));
   };

@@ -2,8 +2,8 @@
 import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
 import { capital, truncated } from "../../../base/text/layout.ts";
-import type { Ending, ReadValue } from "../../../engine/step/trace.ts";
-import type { Failure } from "../../../report/formats/page-data.ts";
+import type { LassoLoop, ReadValue } from "../../../engine/step/trace.ts";
+import type { ShownFailure } from "../../../report/formats/page-data.ts";
 import { format, MESSAGE_WORDS } from "../../../report/itf.ts";
 import { fairRows, NO_FAIR_ACTION } from "../../../report/lasso.ts";
 import { nodeTables } from "../../../report/node-table.ts";
@@ -167,7 +167,7 @@ function WhyPanel({ ui }: { readonly ui: UiState }) {
 }
 
 /** Shows the nodes side by side, and lists the other values that the failure read. */
-function Reads({ ui, failure }: { readonly ui: UiState; readonly failure: Failure }) {
+function Reads({ ui, failure }: { readonly ui: UiState; readonly failure: ShownFailure }) {
   const { kind, reads } = failure;
   const trace = ui.trace.value.steps;
   const { declared } = ui.snapshot.value.subject;
@@ -192,7 +192,7 @@ function Reads({ ui, failure }: { readonly ui: UiState; readonly failure: Failur
 }
 
 /** Lists each fair action, and how the loop satisfies its fairness condition. */
-function FairTable({ ui, ending }: { readonly ui: UiState; readonly ending: Ending }) {
+function FairTable({ ui, ending }: { readonly ui: UiState; readonly ending: LassoLoop }) {
   const rows = fairRows(ending).map(({ who, why }) => (
     <tr key={who}>
       <th scope="row">{unbroken(who)}</th>

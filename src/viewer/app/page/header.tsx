@@ -2,7 +2,7 @@
 
 import { type ComponentChildren, Fragment } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import type { Subject } from "../../../report/formats/page-data.ts";
+import type { PageHeader } from "../../../report/formats/page-data.ts";
 import { outcomeWords, TONES } from "../../../report/outcome.ts";
 import { addressOf } from "../link.ts";
 import type { ReportSource } from "../report-source.ts";
@@ -143,7 +143,7 @@ function OpenedLine({ ui }: { readonly ui: UiState }) {
 
 const LOOKS = { good: "good", unsure: "warn", bad: "bad" } as const;
 
-function Facts({ subject }: { readonly subject: Subject }) {
+function Facts({ subject }: { readonly subject: PageHeader }) {
   return (
     <dl class="facts">
       {factsOf(subject).map(({ label, value }) => (
@@ -156,7 +156,7 @@ function Facts({ subject }: { readonly subject: Subject }) {
   );
 }
 
-function factsOf(subject: Subject): { readonly label: string; readonly value: ComponentChildren }[] {
+function factsOf(subject: PageHeader): { readonly label: string; readonly value: ComponentChildren }[] {
   const { command, parameters, facts, version } = subject;
   const settings = Object.entries(parameters).map(([name, value]) => `${name}=${value}`);
   return [

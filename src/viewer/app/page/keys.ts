@@ -2,7 +2,7 @@
 import type { LiveSource } from "../live.ts";
 import type { UiState } from "../ui-state.ts";
 
-export interface Key {
+export interface KeyBinding {
   /** Values of `KeyboardEvent.key`. */
   readonly keys: readonly string[];
   readonly shown: string;
@@ -13,7 +13,7 @@ export interface Key {
 /** The number of rows that PageUp and PageDown move. */
 const PAGE = 10;
 
-export const KEYS: readonly Key[] = [
+export const KEYS: readonly KeyBinding[] = [
   { keys: ["ArrowDown", "ArrowRight", "j"], shown: "↓ → j", meaning: "next step", act: (v) => v.move(1) },
   { keys: ["ArrowUp", "ArrowLeft", "k"], shown: "↑ ← k", meaning: "previous step", act: (v) => v.move(-1) },
   { keys: ["PageDown"], shown: "PageDown", meaning: `${PAGE} steps forward`, act: (v) => v.move(PAGE) },
@@ -69,7 +69,7 @@ export const KEYS: readonly Key[] = [
 ];
 
 /** The additional keys of a live page. */
-export function liveKeys(source: LiveSource): Key[] {
+export function liveKeys(source: LiveSource): KeyBinding[] {
   return [
     {
       keys: ["1", "2", "3", "4", "5", "6", "7", "8", "9"],
@@ -89,7 +89,7 @@ export function liveKeys(source: LiveSource): Key[] {
   ];
 }
 
-export function listenToKeys(ui: UiState, keys: readonly Key[]): void {
+export function listenToKeys(ui: UiState, keys: readonly KeyBinding[]): void {
   const byKey = new Map(keys.flatMap((one) => one.keys.map((key) => [key, one] as const)));
   addEventListener("keydown", (event) => {
     const found = byKey.get(event.key);

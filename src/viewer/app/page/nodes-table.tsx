@@ -1,6 +1,6 @@
 /** The nodes side by side at the end of a trace; see report/node-table.ts. */
 import { Fragment } from "preact";
-import type { Cell, NodeRow, NodeTable } from "../../../report/node-table.ts";
+import type { NodeRow, NodeTable, TableCell } from "../../../report/node-table.ts";
 import { stepName } from "../../../report/notation.ts";
 import type { UiState } from "../ui-state.ts";
 import { StepLink } from "./story.tsx";
@@ -47,7 +47,7 @@ interface RowProps {
 }
 
 function Row({ ui, row: { label, depth, cells, conflicts }, nodes }: RowProps) {
-  const isUnread = (cell: Cell): boolean =>
+  const isUnread = (cell: TableCell): boolean =>
     depth === 0 && cell.every(({ writtenAt }) => writtenAt === undefined);
   return (
     <tr class={`${depth > 0 ? "part" : ""}${conflicts ? " conflicts" : ""}`} style={{ "--depth": depth }}>

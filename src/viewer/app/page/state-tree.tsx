@@ -6,7 +6,7 @@ import { format } from "../../../report/itf.ts";
 import { networksIn } from "../../../report/messages.ts";
 import { notation } from "../../../report/notation.ts";
 import type { UiState } from "../ui-state.ts";
-import { changeCount, childrenOf, type Difference, differencesOf, hasParts, matches } from "./changes.ts";
+import { changeCount, childrenOf, differencesOf, hasParts, type MarkedChange, matches } from "./changes.ts";
 
 export function StatePanel({ ui }: { readonly ui: UiState }) {
   const step = ui.step.value;
@@ -78,7 +78,7 @@ export function StatePanel({ ui }: { readonly ui: UiState }) {
 }
 
 interface BranchProps {
-  readonly one: Difference;
+  readonly one: MarkedChange;
   readonly text: string;
   readonly changedOnly: boolean;
   /** The selected lane. Its values are expanded, and come before those of other nodes. */
@@ -134,7 +134,7 @@ function Branch({ one, text, changedOnly, node, depth }: BranchProps) {
 }
 
 /** Whether a child matches the search text only because its parent's path does. */
-function named(child: Difference, text: string, parent: Difference): boolean {
+function named(child: MarkedChange, text: string, parent: MarkedChange): boolean {
   return (
     parent.path.toLowerCase().includes(text.toLowerCase()) && !matches({ ...child, path: child.label }, text)
   );
@@ -184,7 +184,7 @@ export function Change({ before, after, same, text = "" }: ChangeProps) {
   );
 }
 
-function Name({ one, text }: { readonly one: Difference; readonly text: string }) {
+function Name({ one, text }: { readonly one: MarkedChange; readonly text: string }) {
   if (one.label === "") return null;
   return (
     <span class="name" title={one.path}>

@@ -1,6 +1,6 @@
 /** The clients' operations (`m.linearizable`): one bar for each, from its call to its end. */
 import { format } from "../../../report/itf.ts";
-import { operationText, outcomeText, type Span, timelineOf } from "../../../report/timeline.ts";
+import { type OperationSpan, operationText, outcomeText, timelineOf } from "../../../report/timeline.ts";
 import type { UiState } from "../ui-state.ts";
 import { StepLink } from "./story.tsx";
 
@@ -10,7 +10,7 @@ export function Timeline({ ui }: { readonly ui: UiState }) {
   const clients = [...new Set(spans.map(({ last }) => format(last.client)))];
   const now = ui.step.value?.step;
   // The first row has the steps, and the first column has the clients.
-  const areaOf = ({ from, to, last }: Span): string =>
+  const areaOf = ({ from, to, last }: OperationSpan): string =>
     `${clients.indexOf(format(last.client)) + 2} / ${Math.max(from, 0) + 2} / auto / ${to + 3}`;
   return (
     <section class="timeline" aria-label="The operations of the clients">

@@ -1,7 +1,7 @@
 /** `dscheck ci --base`: the list of changes, a weaker gate, and the changed code that no check ran. */
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { Change } from "../../../../src/changes/diff/outline/change.ts";
+import type { OutlineChange } from "../../../../src/changes/diff/outline/change.ts";
 import type { Ran } from "../../../cli/binary.ts";
 import { configOf, LARGE, OVERFLOWING, QUEUE, queueRepository, SMALL, unwrapped } from "../queue.ts";
 import type { Repository } from "../repository.ts";
@@ -13,7 +13,7 @@ const GITHUB = { GITHUB_ACTIONS: "true" };
 /** "!" marks a change that may weaken the gate. */
 function changesIn(repository: Repository): string[] {
   const { changes } = JSON.parse(repository.ci([...BASE, "--format", "json"]).stdout) as {
-    changes: Change[];
+    changes: OutlineChange[];
   };
   return changes.map(({ isWeaker, change, kind, name, detail }) =>
     `${isWeaker ? "! " : ""}${change} ${kind} ${name} ${detail}`.trim(),

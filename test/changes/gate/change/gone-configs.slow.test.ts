@@ -3,7 +3,7 @@ import { existsSync, renameSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
-import type { Change } from "../../../../src/changes/diff/outline/change.ts";
+import type { OutlineChange } from "../../../../src/changes/diff/outline/change.ts";
 import { dscheck, type Ran } from "../../../cli/binary.ts";
 import { configOf, LARGE, queueRepository } from "../queue.ts";
 import { OUTSIDE, type Repository } from "../repository.ts";
@@ -27,7 +27,7 @@ function gate(directory: string, base: string): Ran {
 }
 
 function goneIn(directory: string, base = "main"): string[] {
-  const { changes } = JSON.parse(gate(directory, base).stdout) as { changes: Change[] };
+  const { changes } = JSON.parse(gate(directory, base).stdout) as { changes: OutlineChange[] };
   return changes.flatMap(({ kind, name, isWeaker }) => (kind === "configuration" && isWeaker ? name : []));
 }
 

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import type { Change } from "../../../../src/changes/diff/outline/change.ts";
+import type { OutlineChange } from "../../../../src/changes/diff/outline/change.ts";
 import { ROOT, Scratch } from "../../../cli/binary.ts";
 import { configOf, queueRepository } from "../queue.ts";
 
@@ -20,7 +20,7 @@ type Edit = readonly (readonly [from: string | RegExp, to: string])[];
 const withCell = (name: string) =>
   ["const net =", `const ${name} = m.cell<number>("${name}", 0); $&`] as const;
 
-function weakerAfter(edit: Edit): Change[] {
+function weakerAfter(edit: Edit): OutlineChange[] {
   const repository = queueRepository([{}]);
   repository.write("dscheck.config.ts", configOf([{ parameters: { fencing: true } }], { types: "off" }));
   repository.write("queue.ts", LOCK);
@@ -33,7 +33,7 @@ function weakerAfter(edit: Edit): Change[] {
   const words = ["--base", "main", "--workers", "1", "--cache", scratch.directory, "--format", "json"];
   const { code, stdout } = repository.ci(words);
   expect(code).toBe(0);
-  return (JSON.parse(stdout).changes as Change[]).filter(({ isWeaker }) => isWeaker);
+  return (JSON.parse(stdout).changes as OutlineChange[]).filter(({ isWeaker }) => isWeaker);
 }
 
 test.for<[string, Edit]>([
@@ -59,7 +59,7 @@ test.for<[string, Edit]>([
   ],
 ])("%s passes", ([, edit]) => expect(weakerAfter(edit)).toEqual([]));
 
-test.for<[string, Edit, Partial<Change>]>([
+test.for<[string, Edit, Partial<OutlineChange>]>([
   [
     "a store that takes every write",
     [

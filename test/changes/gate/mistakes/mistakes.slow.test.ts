@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import type { Change } from "../../../../src/changes/diff/outline/change.ts";
+import type { OutlineChange } from "../../../../src/changes/diff/outline/change.ts";
 import type { MutantCounts } from "../../../../src/changes/gate/mistakes/counts.ts";
 import { dscheck, ROOT, Scratch } from "../../../cli/binary.ts";
 import { configOf, LARGE, QUEUE, queueRepository, unwrapped } from "../queue.ts";
@@ -26,7 +26,7 @@ function changedFrom(before: string, after: string, check: object = LARGE): Repo
 
 function reportOf(repository: Repository, ...words: string[]) {
   const { stdout } = repository.ci([...GATE, ...words, "--format", "json"]);
-  const report = JSON.parse(stdout) as { verdict: string; changes: Change[]; mutants: MutantCounts[] };
+  const report = JSON.parse(stdout) as { verdict: string; changes: OutlineChange[]; mutants: MutantCounts[] };
   return { ...report, weaker: report.changes.filter(({ isWeaker }) => isWeaker) };
 }
 
@@ -60,7 +60,7 @@ const RECORDING = QUEUE.replace(
 const FORGETTING = RECORDING.replace(".record(most, s.get(size) + 1)", "");
 
 /** Runs the commands of a lost mistake: its check must fail in the base, and pass now. */
-function expectShown(repository: Repository, { mistake }: Change): void {
+function expectShown(repository: Repository, { mistake }: OutlineChange): void {
   const codeOf = (commands: readonly string[]): (number | null)[] =>
     commands.flatMap((command) => {
       const [program, ...words] = command.split(" ");

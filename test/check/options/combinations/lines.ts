@@ -1,10 +1,10 @@
 /** Builds the command line that combines a mode with another feature. */
 import { join } from "node:path";
-import type { Mode, Option } from "../../../../src/check/options/combinations/features.ts";
+import type { Option, RunMode } from "../../../../src/check/options/combinations/features.ts";
 import { DIRECTORY, TYPESCRIPT } from "./models.ts";
 
 /** A check of a configuration has no command line. */
-export type CommandMode = Exclude<Mode, "ci">;
+export type CommandMode = Exclude<RunMode, "ci">;
 
 export const inDirectory = (name: string): string => join(DIRECTORY, name);
 

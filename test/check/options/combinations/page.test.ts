@@ -7,7 +7,7 @@ import {
   type Feature,
   MODEL_KINDS,
   MODES,
-  type Mode,
+  type RunMode,
 } from "../../../../src/check/options/combinations/features.ts";
 import { TABLE } from "../../../../src/check/options/combinations/table.ts";
 import { FLAG_ROWS } from "../../../../src/check/options/option-table.ts";
@@ -33,7 +33,7 @@ function nameOf(feature: Feature): string {
 }
 
 /** Returns a line for each limit of a mode, with all features that have this limit. */
-function linesOf(mode: Mode): string[] {
+function linesOf(mode: RunMode): string[] {
   const byLimit = new Map<string, string[]>();
   for (const [feature, cell] of Object.entries(TABLE[mode]))
     if (cell.works && cell.limit !== undefined)

@@ -1,5 +1,5 @@
 /** The projects that `dscheck init` writes, each with its seeded mistakes. */
-import { type Start, startOf } from "../../../../src/cli/init/start.ts";
+import { type Starter, startOf } from "../../../../src/cli/init/start.ts";
 import type { Scratch } from "../../binary.ts";
 import { type Mistake, type Mistakes, withEdits } from "./mistake.ts";
 import { PAPER_MISTAKES } from "./papers.ts";
@@ -7,7 +7,7 @@ import { LOCK_MISTAKES, PATTERN_MISTAKES } from "./small.ts";
 
 export interface SeededProject {
   readonly id: string;
-  readonly start: Start;
+  readonly start: Starter;
   readonly mistakes: Mistakes;
 }
 
@@ -27,7 +27,7 @@ async function seeded(pattern: string | undefined, mistakes: Mistakes): Promise<
 }
 
 /** Writes the specs of a project, and returns the path of its configuration. */
-export function writeProject(scratch: Scratch, { spec, files, config }: Start, mistake?: Mistake): string {
+export function writeProject(scratch: Scratch, { spec, files, config }: Starter, mistake?: Mistake): string {
   for (const { path, text } of files) {
     const edits = path === (mistake?.file ?? spec) ? mistake?.edits : undefined;
     scratch.write(path, withEdits(text, edits ?? []));

@@ -7,12 +7,12 @@ import type { BoxSpace } from "../../../sets/box-space.ts";
 import { StateChecks } from "../../../sets/checks/state-checks.ts";
 import { StepChecks } from "../../../sets/checks/step-checks.ts";
 import { CENTRE, FIRST_NODE } from "../../../sets/components.ts";
-import { canPay, type Expanding, type Steps } from "../../../sets/expansion.ts";
+import { canPay, type Expanding, type StepSelection } from "../../../sets/expansion.ts";
 import type { Box } from "../../../sets/local-sets.ts";
 import { LAGGING } from "../../renumbering/numbers.ts";
 import type { Rounds } from "../../rounds.ts";
-import { type Move, Moves } from "./moves.ts";
-import { type NodeClosure, NodeClosures, type Offer } from "./node-closures.ts";
+import { Moves, type RecordStep } from "./moves.ts";
+import { type NodeClosure, NodeClosures, type RecordStepGroup } from "./node-closures.ts";
 import { NO_MAIL, Post, type Unpacked } from "./post.ts";
 
 export class LastingExpansion implements Expanding {
@@ -30,7 +30,7 @@ export class LastingExpansion implements Expanding {
   /** By round: the list of the stale answers. */
   readonly #answers = new Map<number, number>();
   /** The `stepVersion` at which these have been shown to the step properties. */
-  readonly #checked = new Map<NodeClosure | Offer | Move, number>();
+  readonly #checked = new Map<NodeClosure | RecordStepGroup | RecordStep, number>();
   /** The box that is being checked. A walk narrows it in place. */
   #current: Box = [];
 
@@ -45,7 +45,7 @@ export class LastingExpansion implements Expanding {
     this.#steps = new StepChecks(space, this.states, onFinding);
   }
 
-  expand(packed: Box, _whole: Box | null, steps: Steps): Box[] {
+  expand(packed: Box, _whole: Box | null, steps: StepSelection): Box[] {
     const box = this.post.unpacked(packed);
     const { records } = box;
     const isClosed = this.#rounds.isClosed(records);
@@ -96,7 +96,7 @@ export class LastingExpansion implements Expanding {
   }
 
   /** Returns the box after an offer, before it is closed; null if a budget is too small. */
-  after({ moves: [move], targets }: Offer, { records, held }: Unpacked): Unpacked | null {
+  after({ moves: [move], targets }: RecordStepGroup, { records, held }: Unpacked): Unpacked | null {
     const { sets } = this.#space;
     if (!canPay(this.#space, move.effect!, records)) return null;
     const next = records.with(sets.componentOf(move.source), targets);
@@ -107,7 +107,7 @@ export class LastingExpansion implements Expanding {
     return { records: next, held: this.post.withSent(held, move.sent) };
   }
 
-  #take(offer: Offer, box: Unpacked): Box[] {
+  #take(offer: RecordStepGroup, box: Unpacked): Box[] {
     const after = this.after(offer, box);
     if (after === null) return [];
     if (this.#isDue(offer)) for (const move of offer.moves) this.#checkMove(move, box.records);
@@ -128,20 +128,20 @@ export class LastingExpansion implements Expanding {
   }
 
   /** A step property reads only one node (property-reads.ts), so one box decides it for all. */
-  #checkMove(move: Move, records: Box): void {
+  #checkMove(move: RecordStep, records: Box): void {
     this.#space.noteStep(move.effect!.action);
     if (!this.#steps.hasQuestions || !this.#isDue(move)) return;
     this.#current = this.#narrowed(records, move.source);
     this.#steps.check(this.#narrowed(records, move.given), move.effect!);
   }
 
-  #isDue(subject: NodeClosure | Offer | Move): boolean {
+  #isDue(subject: NodeClosure | RecordStepGroup | RecordStep): boolean {
     if (this.#checked.get(subject) === this.states.stepVersion) return false;
     this.#checked.set(subject, this.states.stepVersion);
     return true;
   }
 
-  #noteThrown({ call, source }: Move, records: Box): void {
+  #noteThrown({ call, source }: RecordStep, records: Box): void {
     const { model, findings } = this.#space.engine;
     findings.noteActionError(call.instance.action.ordinal);
     this.#current = this.#narrowed(records, source);

@@ -3,7 +3,7 @@ import type { Check } from "../../../../engine/properties/check.ts";
 import type { BoxSpace } from "../../../sets/box-space.ts";
 import { CENTRE, FIRST_NODE } from "../../../sets/components.ts";
 import type { Box } from "../../../sets/local-sets.ts";
-import { narrowed, type RetracedPath, type Retracer } from "../../../sets/witnesses.ts";
+import { narrowed, type RebuiltTrace, type Retracer } from "../../../sets/witnesses.ts";
 import type { Rounds } from "../../rounds.ts";
 import type { LastingExpansion } from "./lasting-expansion.ts";
 import type { Mail } from "./node-closures.ts";
@@ -29,7 +29,7 @@ export class LastingRetracer implements Retracer {
     return [target];
   }
 
-  back(parent: Box, target: Box, child: Box): RetracedPath | null {
+  back(parent: Box, target: Box, child: Box): RebuiltTrace | null {
     const box = this.#expansion.post.unpacked(parent);
     const source = this.#rounds.isClosed(target)
       ? this.#beforeClosing(box.records, target)

@@ -4,9 +4,9 @@ import { cached } from "../../../../base/maps.ts";
 import { EMPTY_LINK } from "../../../../engine/parts/part-values.ts";
 import { writesOf } from "../../../../engine/transitions/action-evaluations.ts";
 import type { BoxSpace } from "../../../sets/box-space.ts";
-import { type Call, Calls, type Effect } from "../../../sets/calls.ts";
-import { CENTRE, type Cell } from "../../../sets/components.ts";
-import type { Box, Mapping } from "../../../sets/local-sets.ts";
+import { type BoxCall, BoxCalls, type CallEffect } from "../../../sets/calls.ts";
+import { CENTRE, type ComponentSlot } from "../../../sets/components.ts";
+import type { Box, LocalFunction } from "../../../sets/local-sets.ts";
 import { ABSENT, PairMap } from "../../../sets/tables.ts";
 import { ANY_ROUND } from "../../acts.ts";
 import { LAGGING, OPEN } from "../../renumbering/numbers.ts";
@@ -14,10 +14,10 @@ import type { Rounds } from "../../rounds.ts";
 import type { Relaxation } from "../relaxation.ts";
 import { NO_MAIL, type Post } from "./post.ts";
 
-export interface Move {
-  readonly call: Call;
+export interface RecordStep {
+  readonly call: BoxCall;
   /** The writes without those to the network; null if the call has thrown. */
-  readonly effect: Effect | null;
+  readonly effect: CallEffect | null;
   readonly source: number;
   /** The local state that the action has got. It differs from `source` in the fields that were restored (opening-steps.ts). */
   readonly given: number;
@@ -25,17 +25,17 @@ export interface Move {
   /** The list of the messages that it sends, without the answers that are always in flight. */
   readonly sent: number;
   /** Its spends and events; null if it has none. */
-  readonly ofCentre: Mapping | null;
+  readonly ofCentre: LocalFunction | null;
   /** Whether a lagging node enters the open round without a message of that round. */
   readonly isEntering: boolean;
   /** See `Acts.roundOf`. A call that has thrown has ANY_ROUND. */
   readonly round: number;
 }
 
-const NO_MOVES: readonly Move[] = [];
+const NO_MOVES: readonly RecordStep[] = [];
 
 export class Moves {
-  readonly calls: Calls;
+  readonly calls: BoxCalls;
   readonly #space: BoxSpace;
   readonly #rounds: Rounds;
   readonly #relaxation: Relaxation;
@@ -43,12 +43,12 @@ export class Moves {
   /** Gives an evaluation the values of the other components. No step depends on them. */
   readonly #start: Box;
   /** By component: its record. */
-  readonly #cells: ReadonlyMap<number, Cell>;
-  readonly #own = new Map<number, readonly Move[]>();
+  readonly #cells: ReadonlyMap<number, ComponentSlot>;
+  readonly #own = new Map<number, readonly RecordStep[]>();
   /** By local state and message: an index of `#deliveries`. */
   readonly #deliveryIds = new PairMap();
-  readonly #deliveries: (readonly Move[])[] = [NO_MOVES];
-  readonly #effects = new Map<Effect, Effect>();
+  readonly #deliveries: (readonly RecordStep[])[] = [NO_MOVES];
+  readonly #effects = new Map<CallEffect, CallEffect>();
 
   constructor(space: BoxSpace, rounds: Rounds, post: Post, start: Int32Array) {
     this.#space = space;
@@ -58,15 +58,15 @@ export class Moves {
     this.#start = this.#space.outboxes.boxOf(start);
     const cells = rounds.clock.variable.slots.map((slot) => this.#space.sets.components.cellAt[slot]);
     this.#cells = new Map(cells.map((cell) => [cell.component, cell]));
-    this.calls = new Calls(this.#space, rounds);
+    this.calls = new BoxCalls(this.#space, rounds);
   }
 
   /** Returns the moves that need no message of the open round. */
-  own(local: number): readonly Move[] {
+  own(local: number): readonly RecordStep[] {
     return this.#own.get(local) ?? cached(this.#own, local, () => this.#findOwn(local));
   }
 
-  receiving(local: number, message: number): readonly Move[] {
+  receiving(local: number, message: number): readonly RecordStep[] {
     const known = this.#deliveryIds.get(local, message);
     if (known !== ABSENT) return this.#deliveries[known];
     const moves = this.#callsFor(message).flatMap((call) => this.#movesOf(call, local, local, false));
@@ -74,7 +74,7 @@ export class Moves {
     return moves;
   }
 
-  #findOwn(local: number): Move[] {
+  #findOwn(local: number): RecordStep[] {
     const { spontaneous } = this.calls;
     // The end of another network, such as a client, has no record. acts.ts refuses any step that involves it.
     if (!this.#cells.has(this.#space.sets.componentOf(local))) return [];
@@ -94,13 +94,13 @@ export class Moves {
     );
   }
 
-  #callsFor(message: number): readonly Call[] {
+  #callsFor(message: number): readonly BoxCall[] {
     const { changes, outboxes } = this.#space;
     const { slot } = this.#post.addressOf(message).inbox;
     return this.calls.deliveries(slot, changes.operate(outboxes.sending(slot, message), slot, EMPTY_LINK));
   }
 
-  #movesOf(call: Call, source: number, given: number, isEntering: boolean): Move[] {
+  #movesOf(call: BoxCall, source: number, given: number, isEntering: boolean): RecordStep[] {
     const { sets, trees } = this.#space;
     const component = sets.componentOf(given);
     const box = this.#start.with(component, sets.singleton(given));
@@ -124,7 +124,7 @@ export class Moves {
   }
 
   /** Returns null if the step is of another round, or changes nothing. */
-  #moveWith(effect: Effect, idle: Move): Move | null {
+  #moveWith(effect: CallEffect, idle: RecordStep): RecordStep | null {
     const { sets, changes } = this.#space;
     const { acts } = this.#rounds;
     const { given, isEntering, call } = idle;
@@ -148,7 +148,7 @@ export class Moves {
   }
 
   /** A step property gets states with an empty network, in which no message could be removed. */
-  #withoutNetwork(effect: Effect): Effect {
+  #withoutNetwork(effect: CallEffect): CallEffect {
     return cached(this.#effects, effect, () => {
       const { cellAt } = this.#space.sets.components;
       const writes = writesOf(effect).filter(({ slot }) => cellAt[slot].variable.network === null);
@@ -156,7 +156,7 @@ export class Moves {
     });
   }
 
-  #cellOf(local: number): Cell {
+  #cellOf(local: number): ComponentSlot {
     return this.#cells.get(this.#space.sets.componentOf(local))!;
   }
 

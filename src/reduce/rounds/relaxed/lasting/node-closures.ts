@@ -11,7 +11,7 @@ import { CLOSURE_MAX } from "../../../sets/closure.ts";
 import type { LocalSets } from "../../../sets/local-sets.ts";
 import { Rows } from "../../../sets/tables.ts";
 import type { Relaxation } from "../relaxation.ts";
-import type { Move, Moves } from "./moves.ts";
+import type { Moves, RecordStep } from "./moves.ts";
 import { NO_MAIL, type Post } from "./post.ts";
 
 /** The lists of the messages that a node can receive, and of those that it has sent. */
@@ -21,8 +21,8 @@ export interface Mail {
 }
 
 /** Moves that send the same messages, and change the centre alike. */
-export interface Offer {
-  readonly moves: readonly Move[];
+export interface RecordStepGroup {
+  readonly moves: readonly RecordStep[];
   /** The set that the node has afterwards. */
   readonly targets: number;
 }
@@ -30,8 +30,8 @@ export interface Offer {
 export interface NodeClosure {
   readonly set: number;
   readonly mail: Mail;
-  readonly offers: readonly Offer[];
-  readonly throwing: readonly Move[];
+  readonly offers: readonly RecordStepGroup[];
+  readonly throwing: readonly RecordStep[];
   /** The list of the messages that the node can send without losing a record; null until it is needed. */
   free: number | null;
 }
@@ -76,7 +76,7 @@ export class NodeClosures {
     if (closure.free !== null) return closure.free;
     const { set, mail, offers } = closure;
     const sending = offers.filter(({ moves: [move] }) => move.ofCentre === null && !move.isEntering);
-    const leadsBack = ({ moves, targets }: Offer): boolean => {
+    const leadsBack = ({ moves, targets }: RecordStepGroup): boolean => {
       const after = this.of(targets, { ...mail, sent: this.#post.union(mail.sent, moves[0].sent) }).set;
       return this.#sets.sets.list(set).every((local) => this.#sets.sets.has(after, local));
     };
@@ -86,12 +86,12 @@ export class NodeClosures {
     return closure.free;
   }
 
-  localMovesOf(local: number, mail: Mail): Move[] {
+  localMovesOf(local: number, mail: Mail): RecordStep[] {
     const deliveries = this.#post.lists.list(mail.inbox).flatMap((one) => this.#moves.receiving(local, one));
     return [...this.#moves.own(local), ...deliveries].filter((move) => this.#isLocal(move, mail));
   }
 
-  #isLocal({ effect, ofCentre, sent }: Move, mail: Mail): boolean {
+  #isLocal({ effect, ofCentre, sent }: RecordStep, mail: Mail): boolean {
     return effect !== null && ofCentre === null && this.#post.union(mail.sent, sent) === mail.sent;
   }
 
@@ -99,7 +99,7 @@ export class NodeClosures {
     const members = new Set(this.#sets.sets.list(seed));
     const inbox = this.#post.lists.list(mail.inbox);
     const successors: Edges = new Map();
-    const others: Move[] = [];
+    const others: RecordStep[] = [];
     for (const local of members) {
       const targets: number[] = [];
       for (let at = -1; at < inbox.length; at++)
@@ -119,15 +119,15 @@ export class NodeClosures {
     return this.#closures[key];
   }
 
-  #closureWith(set: number, mail: Mail, others: readonly Move[], successors: Edges): NodeClosure {
-    const isEarly = ({ source, target, ofCentre }: Move): boolean =>
+  #closureWith(set: number, mail: Mail, others: readonly RecordStep[], successors: Edges): NodeClosure {
+    const isEarly = ({ source, target, ofCentre }: RecordStep): boolean =>
       source === target && ofCentre === null && this.#relaxation.allowsEarlySends;
     const predecessors = others.some(isEarly) ? reversed(successors) : new Map();
     const taken = others.filter(({ effect }) => effect !== null);
     const kinds = groups(taken, ({ ofCentre }) => ofCentre).flatMap((moves) =>
       groups(moves, ({ sent, isEntering }) => 2 * sent + Number(isEntering)),
     );
-    const offers = kinds.map((moves): Offer => {
+    const offers = kinds.map((moves): RecordStepGroup => {
       const senders = new Set(moves.filter(isEarly).map(({ source }) => source));
       const earlier = reached(senders, predecessors);
       if (earlier.size > senders.size) this.#relaxation.rules.add("early-sends");
@@ -151,7 +151,7 @@ function reached(starts: Iterable<number>, edges: Edges): Set<number> {
   return all;
 }
 
-function tooManyRecords(moves: readonly Move[]): ObjectionError {
+function tooManyRecords(moves: readonly RecordStep[]): ObjectionError {
   const last = moves.reduce((one, other) => (other.target > one.target ? other : one));
   const { name, location } = last.call.instance.action;
   return unfitSteps(

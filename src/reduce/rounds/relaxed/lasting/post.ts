@@ -8,7 +8,7 @@ import { locateMessage } from "../../../../spec/state/messages.ts";
 import type { StateVariable } from "../../../../spec/state/state-variable.ts";
 import type { Addressed } from "../../../../spec/state/variables.ts";
 import type { BoxSpace } from "../../../sets/box-space.ts";
-import type { Cell } from "../../../sets/components.ts";
+import type { ComponentSlot } from "../../../sets/components.ts";
 import type { Box } from "../../../sets/local-sets.ts";
 import { ABSENT, IdMap, PairMap, Rows } from "../../../sets/tables.ts";
 import { ascending } from "../../renumbering/numbers.ts";
@@ -25,9 +25,9 @@ export interface Unpacked {
 }
 
 interface Address {
-  readonly inbox: Cell;
+  readonly inbox: ComponentSlot;
   /** The sender's outbox; the inbox if the message has no other sender. */
-  readonly holder: Cell;
+  readonly holder: ComponentSlot;
 }
 
 /** A list of messages, divided in three ways. Each array has a list for each component. */

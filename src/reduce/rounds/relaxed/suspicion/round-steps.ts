@@ -7,7 +7,7 @@ import { CENTRE } from "../../../sets/components.ts";
 import { canPay } from "../../../sets/expansion.ts";
 import type { Box } from "../../../sets/local-sets.ts";
 import type { Rounds } from "../../rounds.ts";
-import { type Move, Moves } from "../lasting/moves.ts";
+import { Moves, type RecordStep } from "../lasting/moves.ts";
 import { Post } from "../lasting/post.ts";
 
 /** The records that one search for steps or for messages may visit. */
@@ -18,7 +18,7 @@ const STEPS_MAX = 100;
 
 export interface RoundStep {
   /** Null if no steps were found that change the node like this. */
-  readonly move: Move | null;
+  readonly move: RecordStep | null;
   readonly component: number;
   readonly before: Box;
   readonly after: Box;
@@ -67,9 +67,9 @@ export class RoundSteps {
     const mail = this.#sendable(false);
     for (let at = 0; at < steps.length && steps.length < STEPS_MAX; at++) {
       const message = steps[at].move?.call.message ?? -1;
-      const sends = (move: Move | null): boolean => this.sentBy(move).includes(message);
+      const sends = (move: RecordStep | null): boolean => this.sentBy(move).includes(message);
       if (message < 0 || steps.slice(0, at).some(({ move }) => sends(move))) continue;
-      const senderIn = ({ before }: RoundStep): Move | undefined =>
+      const senderIn = ({ before }: RoundStep): RecordStep | undefined =>
         this.#localsOf(before)
           .flatMap((local) => this.#movesOf(local, mail))
           .find((move) => onlySends(move) && sends(move));
@@ -89,7 +89,7 @@ export class RoundSteps {
     return steps;
   }
 
-  sentBy(move: Move | null): readonly number[] {
+  sentBy(move: RecordStep | null): readonly number[] {
     return move?.effect == null ? [] : this.#rounds.acts.all[move.effect.id].sent;
   }
 
@@ -111,9 +111,9 @@ export class RoundSteps {
     return false;
   }
 
-  #route(node: number, target: Box, mail: readonly number[]): Move[] | null {
+  #route(node: number, target: Box, mail: readonly number[]): RecordStep[] | null {
     const { sets } = this.#space;
-    const routes = new Map<number, Move[]>([[sets.firstOf(this.#current[node]), []]]);
+    const routes = new Map<number, RecordStep[]>([[sets.firstOf(this.#current[node]), []]]);
     for (const [local, route] of routes) {
       if (local === sets.firstOf(target[node])) return route;
       if (routes.size > RECORDS_MAX) continue;
@@ -133,12 +133,12 @@ export class RoundSteps {
     if (move !== undefined) this.#take(move, this.#space.sets.componentOf(move.source), target);
   }
 
-  #givesCentre({ effect, ofCentre }: Move, target: Box): boolean {
+  #givesCentre({ effect, ofCentre }: RecordStep, target: Box): boolean {
     if (ofCentre === null || !canPay(this.#space, effect!, this.#current)) return false;
     return this.#space.sets.image(this.#current[CENTRE], ofCentre) === target[CENTRE];
   }
 
-  #take(move: Move | null, component: number, after: Box): void {
+  #take(move: RecordStep | null, component: number, after: Box): void {
     this.#steps.push({ move, component, before: this.#current, after });
     this.#current = after;
   }
@@ -161,7 +161,7 @@ export class RoundSteps {
     return [...mail];
   }
 
-  #movesOf(local: number, mail: readonly number[]): Move[] {
+  #movesOf(local: number, mail: readonly number[]): RecordStep[] {
     const component = this.#space.sets.componentOf(local);
     const inbox = mail.filter((message) => this.#post.addressOf(message).inbox.component === component);
     const deliveries = inbox.flatMap((message) => this.#moves.receiving(local, message));
@@ -179,6 +179,6 @@ export class RoundSteps {
   }
 }
 
-function onlySends({ source, target, ofCentre }: Move): boolean {
+function onlySends({ source, target, ofCentre }: RecordStep): boolean {
   return source === target && ofCentre === null;
 }

@@ -7,11 +7,11 @@ import { CLAIMS_MAX, claimsIn } from "../../../../spec/state/budgets.ts";
 import { show } from "../../../../spec/values/show.ts";
 import type { BoxSearch } from "../../../sets/box-search.ts";
 import { AssumptionChanged } from "../../../sets/locality.ts";
-import type { StatePath } from "../../../sets/witnesses.ts";
+import type { StateTrace } from "../../../sets/witnesses.ts";
 import { afterClosing } from "../../confirm/waypoints.ts";
 import { fieldsOf } from "../../fields.ts";
 import { withoutOutages } from "../../outages.ts";
-import type { Frame } from "../../renumbering/frame.ts";
+import type { RenumberingContext } from "../../renumbering/frame.ts";
 import { LAGGING, type Numbering, OPEN } from "../../renumbering/numbers.ts";
 import type { Rounds } from "../../rounds.ts";
 import { type RoundStep, RoundSteps } from "./round-steps.ts";
@@ -41,7 +41,7 @@ export function suspicionOf(
 class DescribedPath {
   readonly steps: SuspectedStep[] = [];
   readonly #rounds: Rounds;
-  readonly #frame: Frame;
+  readonly #frame: RenumberingContext;
   /** By component: the round of its last step. */
   readonly #lastRounds = new Map<number, number>();
   #round: number;
@@ -53,7 +53,7 @@ class DescribedPath {
     this.#round = this.#frame.numbers.initial;
   }
 
-  follow(path: StatePath): void {
+  follow(path: StateTrace): void {
     const renumbering = this.#rounds.renumbering!;
     const isClosed = (state: Int32Array): boolean => renumbering.isClosed(renumbering.roundOf(state));
     let round = new RoundSteps(this.#frame.space, this.#rounds, this.#rounds.start);
