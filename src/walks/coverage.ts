@@ -64,7 +64,7 @@ export class Coverage {
     this.lastNumber = number;
     this.#uncounted.push({
       number,
-      actions: steps.map(({ offer }) => offer.move.words[0]),
+      actions: steps.map(({ choice }) => choice.instance.words[0]),
       values,
       states,
       reached: [...system.reached],

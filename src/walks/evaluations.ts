@@ -43,7 +43,7 @@ export class Evaluations {
     this.#isLink = engine.model.variables.flatMap(({ network, slots }) => slots.map(() => network !== null));
   }
 
-  /** `message` is -1 for a move that receives none. */
+  /** `message` is -1 for an action instance that receives none. */
   of(state: Int32Array, { ordinal }: { readonly ordinal: number }, message: number): DecodedEvaluation {
     const { transitions } = this.#engine;
     const row = transitions.evaluate(transitions.instances[ordinal], message, state);
@@ -105,8 +105,11 @@ export class Evaluations {
   }
 }
 
-/** An event is a step that uses up something: a budget, a bound or a fault. Timeouts and client requests usually are events. */
-export function isEvent({ spendsBudget, passesBound, isFault }: OutcomeEffect): boolean {
+/**
+ * Whether a step spends a budget, passes a bound or is a fault. Timeouts and client requests usually do. The search with
+ * few delays and its report call such a step an event.
+ */
+export function isBudgeted({ spendsBudget, passesBound, isFault }: OutcomeEffect): boolean {
   return spendsBudget || passesBound || isFault;
 }
 

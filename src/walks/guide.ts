@@ -3,7 +3,7 @@
  * search, so it audits the spec, decides what is violated, and builds the trace. A wrong guide can only find nothing.
  * One path decides no temporal property for that search, so progress/violation.ts adds the lasso or the stall.
  *
- * The text has the index of the initial state, and then each step as `move-offer-outcome`, all joined by dots. Numbers
+ * The text has the index of the initial state, and then each step as `instance-choice-outcome`, all joined by dots. Numbers
  * are in base 36, and a step's trailing zeros are omitted. So a key of `--repeat` that holds a guide stays valid while the
  * spec has the same actions and steps.
  */
@@ -24,11 +24,11 @@ const BASE = 36;
 const ENGINE_BYTES_MAX = 2 ** 30;
 
 export function guideOf<State>(system: System<State>, { start, steps }: WalkTrace<State>): string {
-  const words = steps.map(({ offer, outcome }, at) => {
-    const offers = system.offersOf(steps[at - 1]?.to ?? system.starts[start], offer.move);
+  const words = steps.map(({ choice, outcome }, at) => {
+    const choices = system.choicesOf(steps[at - 1]?.to ?? system.starts[start], choice.instance);
     const numbers = [
-      offer.move.ordinal,
-      offers.findIndex(({ message }) => message === offer.message),
+      choice.instance.ordinal,
+      choices.findIndex(({ message }) => message === choice.message),
       outcome,
     ];
     return numbers
@@ -54,9 +54,9 @@ export function pathOfGuide<State>(system: System<State>, guide: string): WalkTr
   const taken: WalkStep<State>[] = [];
   for (const [ordinal, rank = 0, outcome = 0] of steps) {
     const state = taken.at(-1)?.to ?? system.starts[start];
-    if (ordinal >= system.moves.length) break;
-    const offer = system.offersOf(state, system.moves[ordinal]).at(rank);
-    const step = offer && system.steps(state, offer).at(outcome);
+    if (ordinal >= system.instances.length) break;
+    const choice = system.choicesOf(state, system.instances[ordinal]).at(rank);
+    const step = choice && system.steps(state, choice).at(outcome);
     if (step === undefined) break;
     taken.push(step);
   }

@@ -5,8 +5,8 @@
 import { drawnFor, type Random } from "./random.ts";
 import type { Choice } from "./system.ts";
 
-/** Returns whether an offer from one node to another must wait. */
-export type Hold = (offer: Choice) => boolean;
+/** Returns whether a choice from one node to another must wait. */
+export type Hold = (choice: Choice) => boolean;
 
 const LINK_STRIDE = 4096;
 
@@ -15,9 +15,10 @@ export function drawHold(random: Random): Hold {
   const salt = random.salt();
   const form = random.fraction();
   if (form < 0.15) return () => false;
-  if (form < 0.6) return ({ move }) => drawnFor(salt, move.from) < 0.5 !== drawnFor(salt, move.to) < 0.5;
-  if (form < 0.8) return ({ move }) => drawnFor(salt, move.from * LINK_STRIDE + move.to) < 0.3;
-  return ({ move, content }) => drawnFor(salt, content + move.ordinal) < 0.25;
+  if (form < 0.6)
+    return ({ instance }) => drawnFor(salt, instance.from) < 0.5 !== drawnFor(salt, instance.to) < 0.5;
+  if (form < 0.8) return ({ instance }) => drawnFor(salt, instance.from * LINK_STRIDE + instance.to) < 0.3;
+  return ({ instance, content }) => drawnFor(salt, content + instance.ordinal) < 0.25;
 }
 
 /** Draws a hold that cuts off a node which has just acted, so that few other nodes learn what it did. */
@@ -25,6 +26,6 @@ export function drawIsolation(random: Random, node: number): Hold {
   const salt = random.salt();
   const companyShare = random.pick([0, 0, 0.3]);
   const isCutOff = (other: number): boolean => other === node || drawnFor(salt, other) < companyShare;
-  if (random.chance(0.5)) return ({ move }) => isCutOff(move.from) && !isCutOff(move.to);
-  return ({ move }) => isCutOff(move.from) !== isCutOff(move.to);
+  if (random.chance(0.5)) return ({ instance }) => isCutOff(instance.from) && !isCutOff(instance.to);
+  return ({ instance }) => isCutOff(instance.from) !== isCutOff(instance.to);
 }

@@ -1,6 +1,6 @@
 /**
  * The random settings of one walk. No single setting suits all bugs, so each walk draws its own, and some walks leave
- * kinds of move out (Groce, Zhang, Eide, Chen, Regehr, "Swarm testing", ISSTA 2012). bench/find.js measures the result.
+ * kinds of action instance out (Groce, Zhang, Eide, Chen, Regehr, "Swarm testing", ISSTA 2012). bench/find.js measures the result.
  *
  * An event is a step that is not eager, such as a timeout, a request or a fault.
  */
@@ -28,7 +28,7 @@ export interface Mix {
   readonly focus: number;
 }
 
-/** The settings of one kind of move in one walk. */
+/** The settings of one kind of action instance in one walk. */
 export interface KindMix {
   weight: number;
   /** A local kind stops being eager when one of its steps is seen to spend a budget. */

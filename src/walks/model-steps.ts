@@ -1,5 +1,5 @@
 /**
- * The moves and steps of a model, on the engine's part ids and memoized evaluations. States are not stored, and there is
+ * The action instances and steps of a model, on the engine's part ids and memoized evaluations. States are not stored, and there is
  * no symmetry reduction. Every order here depends on contents and never on ids, so all threads take the same walks.
  */
 
@@ -20,22 +20,22 @@ export type Ids = Int32Array;
 /** The cache of the results of operations is emptied at this size. */
 const RESULTS_MAX = 2 ** 19;
 
-/** The moves that receive from one link, and their offers for the part that the link had last. */
-interface LinkOffers {
+/** The action instances that receive from one link, and their choices for the part that the link had last. */
+interface LinkChoices {
   readonly slot: number;
-  readonly moves: readonly ActionInstance[];
+  readonly instances: readonly ActionInstance[];
   part: number;
-  offers: readonly Choice[];
+  choices: readonly Choice[];
 }
 
 export class ModelSteps {
   readonly nodes: readonly string[];
-  readonly moves: readonly ActionInstance[];
+  readonly instances: readonly ActionInstance[];
   readonly evaluations: Evaluations;
   readonly #engine: Engine;
   readonly #scratch: Ids;
-  readonly #localOffers: readonly Choice[];
-  readonly #links: readonly LinkOffers[];
+  readonly #localChoices: readonly Choice[];
+  readonly #links: readonly LinkChoices[];
   /** By slot: the node that owns it alone, or NO_NODE. */
   readonly #ownerAt: readonly number[];
   /** The results of `handlersOf`. */
@@ -50,16 +50,16 @@ export class ModelSteps {
     this.evaluations = new Evaluations(engine);
     this.#scratch = new Int32Array(model.slotCount);
     this.nodes = nodeNames(model);
-    this.moves = transitions.instances.map((instance) => moveOf(instance, this.nodes));
+    this.instances = transitions.instances.map((instance) => describedInstance(instance, this.nodes));
     const slotOf = ({ ordinal }: ActionInstance): number => transitions.instances[ordinal].slot;
-    const local = this.moves.filter((move) => slotOf(move) < 0);
-    const receiving = this.moves.filter((move) => slotOf(move) >= 0);
-    this.#localOffers = local.map((move) => ({ move, message: -1, content: 0 }));
-    this.#links = groups(receiving, slotOf).map((moves) => ({
-      slot: slotOf(moves[0]),
-      moves,
+    const local = this.instances.filter((instance) => slotOf(instance) < 0);
+    const receiving = this.instances.filter((instance) => slotOf(instance) >= 0);
+    this.#localChoices = local.map((instance) => ({ instance, message: -1, content: 0 }));
+    this.#links = groups(receiving, slotOf).map((instances) => ({
+      slot: slotOf(instances[0]),
+      instances,
       part: -1,
-      offers: [],
+      choices: [],
     }));
     this.#ownerAt = model.variables.flatMap((variable) =>
       variable.slots.map((slot) =>
@@ -68,30 +68,32 @@ export class ModelSteps {
     );
   }
 
-  offersOf(state: Ids, move: ActionInstance): readonly Choice[] {
+  choicesOf(state: Ids, instance: ActionInstance): readonly Choice[] {
     const { transitions } = this.#engine;
-    const instance = transitions.instances[move.ordinal];
-    if (instance.slot < 0) return [{ move, message: -1, content: 0 }];
-    const offers: Choice[] = [];
-    for (const message of transitions.messagesFor(instance, state))
-      offers.push({ move, message, content: this.contentOf(instance.slot, message) });
-    return offers.length < 2 ? offers : offers.sort((a, b) => a.content - b.content);
+    const compiled = transitions.instances[instance.ordinal];
+    if (compiled.slot < 0) return [{ instance, message: -1, content: 0 }];
+    const choices: Choice[] = [];
+    for (const message of transitions.messagesFor(compiled, state))
+      choices.push({ instance, message, content: this.contentOf(compiled.slot, message) });
+    return choices.length < 2 ? choices : choices.sort((a, b) => a.content - b.content);
   }
 
-  /** Returns the moves that may take a message. They include the faults of its network. */
+  /** Returns the action instances that may take a message. They include the faults of its network. */
   handlersOf(link: number, message: number): readonly ActionInstance[] {
     const key = link + message * this.#scratch.length;
     let handlers = this.#handlers.get(key);
     if (handlers === undefined) {
       const { transitions } = this.#engine;
-      const moves = this.#links.find(({ slot }) => slot === link)?.moves ?? [];
-      handlers = moves.filter(({ ordinal }) => transitions.receives(transitions.instances[ordinal], message));
+      const instances = this.#links.find(({ slot }) => slot === link)?.instances ?? [];
+      handlers = instances.filter(({ ordinal }) =>
+        transitions.receives(transitions.instances[ordinal], message),
+      );
       this.#handlers.set(key, handlers);
     }
     return handlers;
   }
 
-  /** Whether a move receives from a FIFO link. */
+  /** Whether an action instance receives from a FIFO link. */
   isFifo({ ordinal }: ActionInstance): boolean {
     return this.#engine.transitions.instances[ordinal].action.receive?.network.role === "channel";
   }
@@ -102,24 +104,25 @@ export class ModelSteps {
     return memory.arena[parts.rowOf(parts.kinds[parts.kindAt[link]].members, message) + PART_ROW.hashHigh];
   }
 
-  offers(state: Ids): Choice[] {
-    const offers = this.#localOffers.slice();
+  choices(state: Ids): Choice[] {
+    const choices = this.#localChoices.slice();
     for (const link of this.#links) {
       const part = state[link.slot];
       if (part === EMPTY_LINK) continue;
       if (part !== link.part) {
         const found: Choice[] = [];
-        for (const move of link.moves) for (const offer of this.offersOf(state, move)) found.push(offer);
-        link.offers = found;
+        for (const instance of link.instances)
+          for (const choice of this.choicesOf(state, instance)) found.push(choice);
+        link.choices = found;
         link.part = part;
       }
-      for (const offer of link.offers) offers.push(offer);
+      for (const choice of link.choices) choices.push(choice);
     }
-    return offers;
+    return choices;
   }
 
-  steps(state: Ids, offer: Choice): readonly WalkStep<Ids>[] {
-    const { outcomes, threw } = this.evaluations.of(state, offer.move, offer.message);
+  steps(state: Ids, choice: Choice): readonly WalkStep<Ids>[] {
+    const { outcomes, threw } = this.evaluations.of(state, choice.instance, choice.message);
     const steps: WalkStep<Ids>[] = [];
     let stutters = false;
     for (const outcome of outcomes) {
@@ -129,9 +132,9 @@ export class ModelSteps {
         continue;
       }
       const { isFault, spendsBudget, writes } = outcome;
-      const [to, node] = [this.#scratch.slice(), this.#actor(offer.move, writes)];
+      const [to, node] = [this.#scratch.slice(), this.#actor(choice.instance, writes)];
       steps.push({
-        offer,
+        choice,
         outcome: steps.length,
         to,
         node,
@@ -141,12 +144,12 @@ export class ModelSteps {
         effect: outcome,
       });
     }
-    if (threw || (stutters && this.failsByStuttering(state, offer.move.kind)))
+    if (threw || (stutters && this.failsByStuttering(state, choice.instance.kind)))
       steps.push({
-        offer,
+        choice,
         outcome: steps.length,
         to: state,
-        node: offer.move.to,
+        node: choice.instance.to,
         isFault: false,
         spendsBudget: false,
         threw,
@@ -202,7 +205,10 @@ export function nodeNames({ frontEnd, idSets }: Model): string[] {
   return [...new Set([...declared, ...(frontEnd?.idSets.flatMap(({ members }) => members) ?? [])])];
 }
 
-export function moveOf({ action, bound, ordinal }: Instance, nodes: readonly string[]): ActionInstance {
+export function describedInstance(
+  { action, bound, ordinal }: Instance,
+  nodes: readonly string[],
+): ActionInstance {
   const given = Object.values(bound).map(toItfName);
   const ids = given.map((name) => nodes.indexOf(name)).filter((node) => node !== NO_NODE);
   return {

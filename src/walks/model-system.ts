@@ -93,8 +93,8 @@ export class ModelSystem extends ModelSteps implements WalkedSystem<Ids> {
     );
   }
 
-  check(from: Ids, { to, offer, threw }: WalkStep<Ids>): Checked {
-    return this.checkStep(from, to, offer.move.kind, threw);
+  check(from: Ids, { to, choice, threw }: WalkStep<Ids>): Checked {
+    return this.checkStep(from, to, choice.instance.kind, threw);
   }
 
   /** `from` must be an initial state, or a state that has passed its checks. */

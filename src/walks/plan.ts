@@ -7,7 +7,7 @@ import type { Random } from "./random.ts";
 import { type ActionInstance, endedPath, type System, type WalkStep, type WalkTrace } from "./system.ts";
 
 export interface PlannedStep {
-  readonly move: ActionInstance;
+  readonly instance: ActionInstance;
   readonly content: number;
   readonly outcome: number;
   readonly node: number;
@@ -16,7 +16,12 @@ export interface PlannedStep {
 export type PlannedSteps = readonly PlannedStep[];
 
 export function planOf(steps: readonly WalkStep<unknown>[]): PlannedSteps {
-  return steps.map(({ offer: { move, content }, outcome, node }) => ({ move, content, outcome, node }));
+  return steps.map(({ choice: { instance, content }, outcome, node }) => ({
+    instance,
+    content,
+    outcome,
+    node,
+  }));
 }
 
 export class PlanFollower<State> {
@@ -24,12 +29,12 @@ export class PlanFollower<State> {
   work = 0;
   readonly #system: System<State>;
   readonly #random: Random;
-  readonly #moves: ReadonlyMap<string, ActionInstance>;
+  readonly #instances: ReadonlyMap<string, ActionInstance>;
 
   constructor(system: System<State>, random: Random) {
     this.#system = system;
     this.#random = random;
-    this.#moves = new Map(system.moves.map((move) => [move.words.join("\n"), move]));
+    this.#instances = new Map(system.instances.map((instance) => [instance.words.join("\n"), instance]));
   }
 
   /** Keeps the first `keptCount` steps of a path, and then follows `plan` until it ends or something fails. */
@@ -50,19 +55,21 @@ export class PlanFollower<State> {
     return endedPath(system, { start, steps, failure: system.checkEnd(state) });
   }
 
-  /** Returns a plan with other node names, without the moves that this system lacks. It may come from another system. */
+  /** Returns a plan with other node names, without the action instances that this system lacks. It may come from another system. */
   renamed(plan: PlannedSteps, names: ReadonlyMap<string, string>): PlannedSteps {
     return plan.flatMap((planned) => {
-      const move = this.#moves.get(planned.move.words.map((word) => names.get(word) ?? word).join("\n"));
-      return move === undefined ? [] : [{ ...planned, move }];
+      const instance = this.#instances.get(
+        planned.instance.words.map((word) => names.get(word) ?? word).join("\n"),
+      );
+      return instance === undefined ? [] : [{ ...planned, instance }];
     });
   }
 
-  #closestStep(state: State, { move, content, outcome, node }: PlannedStep): WalkStep<State> | null {
-    const offers = this.#system.offersOf(state, move);
-    if (offers.length === 0) return null;
-    const offer = offers.find((one) => one.content === content) ?? this.#random.pick(offers);
-    const steps = this.#system.steps(state, offer);
+  #closestStep(state: State, { instance, content, outcome, node }: PlannedStep): WalkStep<State> | null {
+    const choices = this.#system.choicesOf(state, instance);
+    if (choices.length === 0) return null;
+    const choice = choices.find((one) => one.content === content) ?? this.#random.pick(choices);
+    const steps = this.#system.steps(state, choice);
     if (steps.length < 2) return steps[0] ?? null;
     if (steps[outcome]?.node === node) return steps[outcome];
     const ofNode = steps.filter((step) => step.node === node);

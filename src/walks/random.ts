@@ -64,7 +64,7 @@ export class Random {
 /** Up to this many weights, a scan for each draw is faster than building a tree. */
 const SCANNED_MAX = 32;
 
-/** Draws indexes by weight, each at most once. A walk may draw hundreds of disabled offers before an enabled one. */
+/** Draws indexes by weight, each at most once. A walk may draw hundreds of disabled choices before an enabled one. */
 export class Urn {
   readonly #random: Random;
   readonly #weights: number[];

@@ -11,7 +11,7 @@ import { drawnFor, type Random, Urn } from "./random.ts";
 import { type ActionInstance, type Choice, NO_NODE, type System, type WalkStep } from "./system.ts";
 import type { Schedule } from "./walk.ts";
 
-/** A held offer has this weight, so it is taken only if nothing else is enabled. */
+/** A held choice has this weight, so it is taken only if nothing else is enabled. */
 const HELD = 1e-9;
 
 /** The factor for the weight of a rare kind, and of a node that a kind does not prefer. */
@@ -24,9 +24,9 @@ export function drawSchedule(random: Random): Schedule {
   return random.chance(UNIFORM_SHARE) ? new UniformSchedule(random) : new MixedSchedule(random);
 }
 
-/** Offers that share one weight in the draw, and their own weights within that share. */
+/** Choices that share one weight in the draw, and their own weights within that share. */
 interface Lot {
-  readonly offers: Choice[];
+  readonly choices: Choice[];
   readonly weights: number[];
 }
 
@@ -46,12 +46,12 @@ export class MixedSchedule implements Schedule {
   }
 
   next<State>(system: System<State>, state: State): WalkStep<State> | null {
-    const { lots, weights } = this.#lotsOf(system.offers(state));
+    const { lots, weights } = this.#lotsOf(system.choices(state));
     const urn = new Urn(this.#random, weights);
     for (let at = urn.draw(); at >= 0; at = urn.draw()) {
       const step = this.#drawStep(system, state, lots[at]);
       if (step === null) continue;
-      const kind = this.#kindOf(step.offer.move);
+      const kind = this.#kindOf(step.choice.instance);
       if (reclassify(kind, step)) return this.next(system, state);
       this.#noteStep(step, kind);
       return step;
@@ -60,45 +60,45 @@ export class MixedSchedule implements Schedule {
   }
 
   /**
-   * An eager offer is a lot of its own. The other offers form one lot for each kind, so that an action which only the
+   * An eager choice is a lot of its own. The other choices form one lot for each kind, so that an action which only the
    * leader can take is as likely as one which every node can take.
    */
-  #lotsOf(offers: readonly Choice[]): { lots: Lot[]; weights: number[] } {
+  #lotsOf(choices: readonly Choice[]): { lots: Lot[]; weights: number[] } {
     const lots: Lot[] = [];
     const weights: number[] = [];
     const byKind: Lot[] = [];
-    for (const offer of offers) {
-      const { move } = offer;
-      const kind = this.#kindOf(move);
-      if (kind.isEager || byKind[move.kind] === undefined) {
-        byKind[move.kind] = { offers: [], weights: [] };
-        lots.push(byKind[move.kind]);
-        weights.push(this.#weightOf(kind, offer));
+    for (const choice of choices) {
+      const { instance } = choice;
+      const kind = this.#kindOf(instance);
+      if (kind.isEager || byKind[instance.kind] === undefined) {
+        byKind[instance.kind] = { choices: [], weights: [] };
+        lots.push(byKind[instance.kind]);
+        weights.push(this.#weightOf(kind, choice));
       }
-      byKind[move.kind].offers.push(offer);
-      byKind[move.kind].weights.push(this.#isPreferred(kind, move) ? 1 : RARE);
+      byKind[instance.kind].choices.push(choice);
+      byKind[instance.kind].weights.push(this.#isPreferred(kind, instance) ? 1 : RARE);
     }
     return { lots, weights };
   }
 
-  /** Evaluates only the offers that it draws, because evaluations take most of a walk's time. */
-  #drawStep<State>(system: System<State>, state: State, { offers, weights }: Lot): WalkStep<State> | null {
+  /** Evaluates only the choices that it draws, because evaluations take most of a walk's time. */
+  #drawStep<State>(system: System<State>, state: State, { choices, weights }: Lot): WalkStep<State> | null {
     const urn = new Urn(this.#random, weights);
     for (let at = urn.draw(); at >= 0; at = urn.draw()) {
-      const steps = system.steps(state, offers[at]);
+      const steps = system.steps(state, choices[at]);
       if (steps.length > 0) return this.#random.pick(steps);
     }
     return null;
   }
 
-  #isHeld(offer: Choice): boolean {
-    const { move, content } = offer;
+  #isHeld(choice: Choice): boolean {
+    const { instance, content } = choice;
     if (content !== 0 && drawnFor(this.#salt, content) < this.#mix.late) return true;
-    return move.from !== move.to && this.#hold(offer);
+    return instance.from !== instance.to && this.#hold(choice);
   }
 
-  #weightOf({ weight, isEager, firstEvent }: KindMix, offer: Choice): number {
-    if (isEager) return weight * (this.#isHeld(offer) ? HELD : this.#mix.eagerness);
+  #weightOf({ weight, isEager, firstEvent }: KindMix, choice: Choice): number {
+    if (isEager) return weight * (this.#isHeld(choice) ? HELD : this.#mix.eagerness);
     return this.#eventCount < firstEvent ? weight * RARE : weight;
   }
 
@@ -127,8 +127,8 @@ export class MixedSchedule implements Schedule {
 }
 
 /** Only an evaluated step shows whether its kind spends a budget. Returns whether that has changed the kind's weight. */
-function reclassify(kind: KindMix, { spendsBudget, offer }: WalkStep<unknown>): boolean {
-  if (spendsBudget && kind.isEager && offer.move.role === "local") {
+function reclassify(kind: KindMix, { spendsBudget, choice }: WalkStep<unknown>): boolean {
+  if (spendsBudget && kind.isEager && choice.instance.role === "local") {
     kind.isEager = false;
     return true;
   }
@@ -138,7 +138,7 @@ function reclassify(kind: KindMix, { spendsBudget, offer }: WalkStep<unknown>): 
   return true;
 }
 
-/** Takes each enabled offer with the same probability. */
+/** Takes each enabled choice with the same probability. */
 export class UniformSchedule implements Schedule {
   readonly #random: Random;
 
@@ -147,10 +147,10 @@ export class UniformSchedule implements Schedule {
   }
 
   next<State>(system: System<State>, state: State): WalkStep<State> | null {
-    const offers = system.offers(state);
-    while (offers.length > 0) {
-      const [offer] = offers.splice(this.#random.below(offers.length), 1);
-      const steps = system.steps(state, offer);
+    const choices = system.choices(state);
+    while (choices.length > 0) {
+      const [choice] = choices.splice(this.#random.below(choices.length), 1);
+      const steps = system.steps(state, choice);
       if (steps.length > 0) return this.#random.pick(steps);
     }
     return null;

@@ -60,7 +60,7 @@ export class Shrinker<State> {
   #withoutGroups(path: WalkTrace<State>): WalkTrace<State> {
     let best = path;
     for (const groupOf of [
-      (step: WalkStep<State>) => step.offer.move.kind,
+      (step: WalkStep<State>) => step.choice.instance.kind,
       (step: WalkStep<State>) => step.node,
     ])
       for (const group of new Set(best.steps.map(groupOf))) {
@@ -116,7 +116,7 @@ export class Shrinker<State> {
       case 0:
         return plan.toSpliced(at, 1 + random.below(8));
       case 1:
-        return plan.filter(({ move }) => move.kind !== plan[at].move.kind || random.chance(0.6));
+        return plan.filter(({ instance }) => instance.kind !== plan[at].instance.kind || random.chance(0.6));
       case 2:
         return plan.toSpliced(at, 1).toSpliced(random.below(plan.length), 0, plan[at]);
       default:

@@ -5,35 +5,35 @@
 
 import type { OutcomeEffect } from "./evaluations.ts";
 
-/** Stands for the node of a move that has no id among its arguments. */
+/** Stands for the node of an action instance that has no id among its arguments. */
 export const NO_NODE = -1;
 
 /** An action with fixed arguments or, for a delivery, with a fixed link. */
 export interface ActionInstance {
-  /** The index in `System.moves`. */
+  /** The index in `System.instances`. */
   readonly ordinal: number;
-  /** All moves of one action share a kind. Kinds are numbered from 0. */
+  /** All instances of one action share a kind. Kinds are numbered from 0. */
   readonly kind: number;
   readonly role: "delivery" | "fault" | "local";
-  /** The sender and the receiver of a delivery. For other moves, the first and last id among the arguments. */
+  /** The sender and the receiver of a delivery. Otherwise, the first and last id among the arguments. */
   readonly from: number;
   readonly to: number;
-  /** The action's name and arguments. They only identify the move after a change of parameters, or of node names. */
+  /** The action's name and arguments. They only identify the action instance after a change of parameters, or of node names. */
   readonly words: readonly string[];
 }
 
-/** A move that may be enabled in a state. */
+/** What a schedule can pick in a state: an action instance, with the message that it would receive. It may be disabled. */
 export interface Choice {
-  readonly move: ActionInstance;
-  /** The system's handle for the message; -1 if the move receives none. */
+  readonly instance: ActionInstance;
+  /** The system's handle for the message; -1 if the action instance receives none. */
   readonly message: number;
-  /** A hash of the message's content; 0 if the move receives none. */
+  /** A hash of the message's content; 0 if the action instance receives none. */
   readonly content: number;
 }
 
 export interface WalkStep<State> {
-  readonly offer: Choice;
-  /** The index among the steps of the offer. */
+  readonly choice: Choice;
+  /** The index among the steps of the choice. */
   readonly outcome: number;
   readonly to: State;
   /** The node that acts, as an index into `System.nodes`, or NO_NODE. */
@@ -58,16 +58,16 @@ export interface Trait {
 export interface System<State> {
   /** The names of the ids. */
   readonly nodes: readonly string[];
-  readonly moves: readonly ActionInstance[];
+  readonly instances: readonly ActionInstance[];
   readonly starts: readonly State[];
-  /** Returns the offers of one move, in an order that depends only on the content of the state. */
-  offersOf(state: State, move: ActionInstance): readonly Choice[];
-  /** Returns the offers of all moves, as a new array. */
-  offers(state: State): Choice[];
-  /** Returns the steps of an offer that change the state or violate a step property; none if it is disabled. */
-  steps(state: State, offer: Choice): readonly WalkStep<State>[];
-  /** Estimates, without a step, the limit of the budget that an offer spends: Infinity for none, null if disabled. */
-  budgetOf?(state: State, offer: Choice): number | null;
+  /** Returns the choices of one action instance, in an order that depends only on the content of the state. */
+  choicesOf(state: State, instance: ActionInstance): readonly Choice[];
+  /** Returns the choices of all action instances, as a new array. */
+  choices(state: State): Choice[];
+  /** Returns the steps of a choice that change the state or violate a step property; none if it is disabled. */
+  steps(state: State, choice: Choice): readonly WalkStep<State>[];
+  /** Estimates, without a step, the limit of the budget that a choice spends: Infinity for none, null if disabled. */
+  budgetOf?(state: State, choice: Choice): number | null;
   /** Returns the facts that may make a step rare. */
   traitsOf?(from: State, step: WalkStep<State>): readonly Trait[];
   check(from: State, step: WalkStep<State>): Checked;

@@ -16,10 +16,10 @@ export function pathsAlong(system: ModelSystem, { trace, failedStep }: Violation
   );
   for (const step of [...trace.slice(1), ...(failedStep ? [failedStep] : [])]) {
     if (paths.some((path) => path.failure !== null)) break;
-    const moves = system.moves.filter((move) => matches(move, step, system.nodes));
+    const instances = system.instances.filter((instance) => matches(instance, step, system.nodes));
     paths = firstByKey(paths, (path) => endOf(system, path).join())
       .slice(0, PATHS_MAX)
-      .flatMap((path) => continuations(system, path, moves));
+      .flatMap((path) => continuations(system, path, instances));
   }
   return paths;
 }
@@ -41,7 +41,7 @@ function matches(
   if (name !== step.actionName) return false;
   const words = String(step.action).split(/\W+/);
   const places = given.filter((word) => nodes.includes(word)).map((id) => words.indexOf(id));
-  // The step must name the move's ids in the same order. It names an id only once if a message has no sender.
+  // The step must name the action instance's ids in the same order. It names an id only once if a message has no sender.
   return [...new Set(places)].every((place, at, all) => place > (all[at - 1] ?? -1));
 }
 
@@ -52,13 +52,13 @@ function endOf({ starts }: ModelSystem, { start, steps }: WalkTrace<Ids>): Ids {
 function continuations(
   system: ModelSystem,
   path: WalkTrace<Ids>,
-  moves: readonly ActionInstance[],
+  instances: readonly ActionInstance[],
 ): WalkTrace<Ids>[] {
   const state = endOf(system, path);
   system.makeRoom();
-  return moves
-    .flatMap((move) => system.offersOf(state, move))
-    .flatMap((offer) => system.steps(state, offer))
+  return instances
+    .flatMap((instance) => system.choicesOf(state, instance))
+    .flatMap((choice) => system.steps(state, choice))
     .flatMap((step) => {
       const checked = system.check(state, step);
       if (checked === "outside") return [];

@@ -171,7 +171,7 @@ function replayed(
   if (system.startFailures[start] !== null) return { start, steps, failure: system.startFailures[start] };
   for (let next = 1; next <= states.length; next++) {
     const state = steps.at(-1)?.to ?? system.starts[start];
-    const possible = system.offers(state).flatMap((offer) => system.steps(state, offer));
+    const possible = system.choices(state).flatMap((choice) => system.steps(state, choice));
     for (const step of possible) {
       const checked = system.check(state, step);
       if (typeof checked === "object") return { start, steps: [...steps, step], failure: checked.failure };
@@ -198,10 +198,10 @@ function shortestRun(
     const found = runs.find((run) => isWanted(run[repeats].to));
     if (found !== undefined || repeats === repeatsMax) return found ?? null;
     const longer = runs
-      .filter(([{ offer }]) => offer.message < 0)
-      .flatMap((run) => system.steps(run[repeats].to, run[0].offer).map((step) => [...run, step]));
+      .filter(([{ choice }]) => choice.message < 0)
+      .flatMap((run) => system.steps(run[repeats].to, run[0].choice).map((step) => [...run, step]));
     runs = [
-      ...new Map(longer.map((run) => [`${run[0].offer.move.ordinal} ${run.at(-1)!.to}`, run])).values(),
+      ...new Map(longer.map((run) => [`${run[0].choice.instance.ordinal} ${run.at(-1)!.to}`, run])).values(),
     ];
   }
 }

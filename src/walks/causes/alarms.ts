@@ -19,11 +19,11 @@ export interface SitedAlarm extends Alarm {
   readonly site: string;
 }
 
-export function namedStep({ offer }: WalkStep<LiveState>): NamedStep {
+export function namedStep({ choice }: WalkStep<LiveState>): NamedStep {
   return {
-    action: offer.move.words[0],
-    isDelivery: offer.move.role === "delivery",
-    type: messageType(offer),
+    action: choice.instance.words[0],
+    isDelivery: choice.instance.role === "delivery",
+    type: messageType(choice),
   };
 }
 
@@ -65,11 +65,11 @@ export class Alarms {
     };
     return {
       nodes: system.nodes,
-      moves: system.moves,
+      instances: system.instances,
       starts: system.starts,
-      offersOf: (state, move) => system.offersOf(state, move),
-      offers: (state) => system.offers(state),
-      steps: (state, offer) => system.steps(state, offer),
+      choicesOf: (state, instance) => system.choicesOf(state, instance),
+      choices: (state) => system.choices(state),
+      steps: (state, choice) => system.steps(state, choice),
       check,
       checkEnd: (state) => checker.checkEnd(state),
     };

@@ -217,11 +217,11 @@ export class DelaySearch {
   #realSteps(start: number, taken: readonly UnresolvedStep[]): WalkStep<Ids>[] {
     const system = this.#system;
     const steps: WalkStep<Ids>[] = [];
-    for (const { move, message, to } of taken) {
+    for (const { instance, message, to } of taken) {
       const from = steps.at(-1)?.to ?? system.starts[start];
-      const offer = system.offersOf(from, move).find((one) => one.message === message)!;
+      const choice = system.choicesOf(from, instance).find((one) => one.message === message)!;
       const step = system
-        .steps(from, offer)
+        .steps(from, choice)
         .find((one) => (to === null ? one.threw : !one.threw && equalWords(one.to, 0, to, to.length)));
       if (step !== undefined) steps.push(step);
     }

@@ -3,7 +3,7 @@ import { EMPTY_LINK } from "../../engine/parts/part-values.ts";
 import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
 import type { ActionInstance } from "../system.ts";
-import { freeMovesOf } from "./free-steps.ts";
+import { freeInstancesOf } from "./free-steps.ts";
 
 export type Envelope = number;
 
@@ -12,9 +12,9 @@ const HEAD = -1;
 
 export class Links {
   readonly slots: readonly number[];
-  readonly localMoves: readonly ActionInstance[];
+  readonly localInstances: readonly ActionInstance[];
   /** By node; see free-steps.ts. */
-  readonly freeMoves: readonly (readonly ActionInstance[])[];
+  readonly freeInstances: readonly (readonly ActionInstance[])[];
   readonly #system: ModelSystem;
   readonly #slotCount: number;
   /** By slot. */
@@ -27,11 +27,11 @@ export class Links {
     this.#system = system;
     this.#slotCount = model.slotCount;
     this.slots = model.variables.flatMap(({ network, slots }) => (network === null ? [] : slots));
-    this.localMoves = system.moves.filter((move) => slotOf(move) < 0);
-    this.freeMoves = freeMovesOf(this.localMoves, system.nodes);
+    this.localInstances = system.instances.filter((instance) => slotOf(instance) < 0);
+    this.freeInstances = freeInstancesOf(this.localInstances, system.nodes);
     this.#isFifo = model.variables.flatMap(({ role, slots }) => slots.map(() => role === "channel"));
     this.#receivers = this.#isFifo.map(
-      (_, slot) => system.moves.find((move) => slotOf(move) === slot)?.to ?? -1,
+      (_, slot) => system.instances.find((instance) => slotOf(instance) === slot)?.to ?? -1,
     );
   }
 

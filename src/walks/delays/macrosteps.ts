@@ -21,7 +21,7 @@
  *
  * Cf. Drăgoi and others, "Testing consensus implementations using communication closure", OOPSLA 2020.
  */
-import { changesVariable, isEvent, type OutcomeEffect } from "../evaluations.ts";
+import { changesVariable, isBudgeted, type OutcomeEffect } from "../evaluations.ts";
 import { type ActionInstance, NO_NODE } from "../system.ts";
 import { freeEffectOf } from "./free-steps.ts";
 import type { Envelope, Links } from "./links.ts";
@@ -89,9 +89,9 @@ export class Macrosteps {
    * for it.
    */
   #hearing = EVERY_NODE;
-  /** The moves with which the macrostep continues when it is quiet; none unless it is eager. */
-  #freeMoves: readonly ActionInstance[] = [];
-  /** The number of free moves that were tried, and that number at the last change of a variable. */
+  /** The action instances with which the macrostep continues when it is quiet; none unless it is eager. */
+  #freeInstances: readonly ActionInstance[] = [];
+  /** The number of free action instances that were tried, and that number at the last change of a variable. */
   #triedCount = 0;
   #changedAt = 0;
 
@@ -122,15 +122,15 @@ export class Macrosteps {
     const depth = this.#deviations.hasLateArrivals && !this.#deviations.isEager ? this.#sendAhead() : 0;
     let end = 0;
     for (const envelope of refused) end = this.#enqueue(end, envelope, true);
-    for (const move of this.#links.localMoves) {
-      if (this.#deviations.isEager) this.#freeMoves = this.#freeMovesAfter(depth, move);
-      this.#hearing = this.#firstAudience(move.from);
-      if (this.#namesPair(depth, move)) this.#pairWith(move.to);
-      this.#take(depth, move, -1, 0, end);
+    for (const instance of this.#links.localInstances) {
+      if (this.#deviations.isEager) this.#freeInstances = this.#freeInstancesAfter(depth, instance);
+      this.#hearing = this.#firstAudience(instance.from);
+      if (this.#namesPair(depth, instance)) this.#pairWith(instance.to);
+      this.#take(depth, instance, -1, 0, end);
       this.#cutOff = 0;
     }
     this.#hearing = EVERY_NODE;
-    this.#freeMoves = [];
+    this.#freeInstances = [];
     // A macrostep that was too long continues without a local step.
     for (const envelope of refused) this.#deliver(depth, envelope, 0, end);
     if (!this.#deviations.hasLateArrivals) return;
@@ -144,7 +144,7 @@ export class Macrosteps {
 
   #firstAudience(actor: number): number {
     const { audiences } = this.#deviations;
-    const hasAudience = audiences === "any" || (audiences === "pairs" && this.#freeMoves.length > 0);
+    const hasAudience = audiences === "any" || (audiences === "pairs" && this.#freeInstances.length > 0);
     return hasAudience && actor !== NO_NODE ? 1 << actor : EVERY_NODE;
   }
 
@@ -152,10 +152,14 @@ export class Macrosteps {
    * Whether a free step is meant for one other node. Any other pair has a macrostep that begins with its own
    * step.
    */
-  #namesPair(depth: number, move: ActionInstance): boolean {
-    if (this.#deviations.audiences !== "pairs" || this.#freeMoves.length === 0 || move.to === move.from)
+  #namesPair(depth: number, instance: ActionInstance): boolean {
+    if (
+      this.#deviations.audiences !== "pairs" ||
+      this.#freeInstances.length === 0 ||
+      instance.to === instance.from
+    )
       return false;
-    return freeEffectOf(this.#stepping.evaluate(depth, move, -1)) !== null;
+    return freeEffectOf(this.#stepping.evaluate(depth, instance, -1)) !== null;
   }
 
   #pairWith(node: number): void {
@@ -163,29 +167,30 @@ export class Macrosteps {
     this.#cutOff = ~this.#hearing & EVERY_CUT_NODE;
   }
 
-  #freeMovesAfter(depth: number, move: ActionInstance): readonly ActionInstance[] {
-    const { outcomes } = this.#stepping.evaluate(depth, move, -1);
+  #freeInstancesAfter(depth: number, instance: ActionInstance): readonly ActionInstance[] {
+    const { outcomes } = this.#stepping.evaluate(depth, instance, -1);
     const asks = outcomes.some(({ variables, sends }) => variables.length > 0 && sends.length > 0);
-    return asks || move.from === NO_NODE ? [] : this.#links.freeMoves[move.from];
+    return asks || instance.from === NO_NODE ? [] : this.#links.freeInstances[instance.from];
   }
 
   /** Takes the local steps that only send, such as heartbeats, so that their messages can arrive late. Returns their number. */
   #sendAhead(): number {
     const stepping = this.#stepping;
     let depth = 0;
-    for (const move of this.#links.localMoves) {
+    for (const instance of this.#links.localInstances) {
       if (!stepping.allowsStep(depth)) break;
       const effect = stepping
-        .evaluate(depth, move, -1)
+        .evaluate(depth, instance, -1)
         .outcomes.find((one) => this.#onlyAddsMessage(one, depth));
-      if (effect !== undefined && stepping.apply(depth, effect) && stepping.check(depth, move, -1)) depth++;
+      if (effect !== undefined && stepping.apply(depth, effect) && stepping.check(depth, instance, -1))
+        depth++;
     }
     return depth;
   }
 
   #onlyAddsMessage(effect: OutcomeEffect, depth: number): boolean {
     const { variables, sends } = effect;
-    if (variables.length > 0 || sends.length === 0 || isEvent(effect) || this.#isCompared(sends[0]))
+    if (variables.length > 0 || sends.length === 0 || isBudgeted(effect) || this.#isCompared(sends[0]))
       return false;
     return !this.#links.isInFlight(this.#links.envelopeOf(sends[0], sends[1]), this.#stepping.stateAt(depth));
   }
@@ -227,20 +232,20 @@ export class Macrosteps {
   }
 
   /**
-   * Tries the free moves in turn, until a whole round of them has changed no variable. Returns whether one
+   * Tries the free action instances in turn, until a whole round of them has changed no variable. Returns whether one
    * had a step.
    */
   #takeFreeStep(depth: number, first: number, end: number): boolean {
     const stepping = this.#stepping;
-    const moves = this.#freeMoves;
+    const instances = this.#freeInstances;
     const triedBefore = this.#triedCount;
-    const triedMax = Math.min(this.#changedAt + moves.length, FREE_ROUNDS_MAX * moves.length);
+    const triedMax = Math.min(this.#changedAt + instances.length, FREE_ROUNDS_MAX * instances.length);
     let isTaken = false;
     while (!isTaken && this.#triedCount < triedMax && stepping.allowsStep(depth)) {
-      const move = moves[this.#triedCount++ % moves.length];
-      if ((this.#cutOff >>> move.to) & 1) continue;
-      const effect = freeEffectOf(stepping.evaluate(depth, move, -1));
-      isTaken = effect !== null && stepping.apply(depth, effect) && stepping.check(depth, move, -1);
+      const instance = instances[this.#triedCount++ % instances.length];
+      if ((this.#cutOff >>> instance.to) & 1) continue;
+      const effect = freeEffectOf(stepping.evaluate(depth, instance, -1));
+      isTaken = effect !== null && stepping.apply(depth, effect) && stepping.check(depth, instance, -1);
       if (isTaken) this.#continueAfter(depth + 1, effect!, first, end);
     }
     this.#triedCount = triedBefore;
@@ -256,20 +261,20 @@ export class Macrosteps {
     const message = this.#links.messageOf(envelope, state);
     const { isExact } = this.#stepping;
     let result: Delivery = "refused";
-    for (const move of this.#links.handlersOf(envelope, message)) {
-      if (isExact && move.role === "fault") continue;
+    for (const instance of this.#links.handlersOf(envelope, message)) {
+      if (isExact && instance.role === "fault") continue;
       // The link may have further messages.
       const last = this.#links.isFifo(envelope) ? this.#enqueue(end, envelope, false) : end;
-      const taken = this.#take(depth, move, message, first, last, isExact || this.#isCompared(link));
+      const taken = this.#take(depth, instance, message, first, last, isExact || this.#isCompared(link));
       if (result !== "taken" && taken !== "refused") result = taken;
     }
     return result;
   }
 
-  /** Follows each outcome of a move. */
+  /** Follows each outcome of an action instance. */
   #take(
     depth: number,
-    move: ActionInstance,
+    instance: ActionInstance,
     message: number,
     first: number,
     end: number,
@@ -278,7 +283,7 @@ export class Macrosteps {
     const stepping = this.#stepping;
     if (!stepping.allowsStep(depth)) return "taken";
     let result: Delivery = "refused";
-    for (const effect of stepping.evaluate(depth, move, message).outcomes) {
+    for (const effect of stepping.evaluate(depth, instance, message).outcomes) {
       if (effect.isFault && this.#hasFault && !stepping.isExact) continue;
       if (!stepping.apply(depth, effect)) continue;
       const isIdle =
@@ -287,7 +292,7 @@ export class Macrosteps {
         !changesVariable(effect, stepping.stateAt(depth), stepping.stateAt(depth + 1));
       if (isIdle && !takesIdle) {
         if (result === "refused") result = "idle";
-      } else if (stepping.check(depth, move, message)) {
+      } else if (stepping.check(depth, instance, message)) {
         this.#continueAfter(depth + 1, effect, first, end);
         if (!effect.isFault) result = "taken";
       }
@@ -301,11 +306,11 @@ export class Macrosteps {
     const changedAt = this.#changedAt;
     const stepping = this.#stepping;
     if (
-      this.#freeMoves.length > 0 &&
+      this.#freeInstances.length > 0 &&
       changesVariable(effect, stepping.stateAt(depth - 1), stepping.stateAt(depth))
     )
       this.#changedAt = this.#triedCount;
-    this.#hasEvent ||= isEvent(effect);
+    this.#hasEvent ||= isBudgeted(effect);
     this.#hasFault ||= effect.isFault;
     const { sends } = effect;
     let last = end;

@@ -1,5 +1,5 @@
 /** Takes and checks the real steps that lead from one stored state to the next. It reuses its states, one for each depth. */
-import { type DecodedEvaluation, isEvent, type OutcomeEffect } from "../evaluations.ts";
+import { type DecodedEvaluation, isBudgeted, type OutcomeEffect } from "../evaluations.ts";
 import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
 import type { ActionInstance, Checked } from "../system.ts";
@@ -10,7 +10,7 @@ const STEPS_MAX = 20_000;
 
 /** A step, before it is looked up among the steps of the system. */
 export interface UnresolvedStep {
-  readonly move: ActionInstance;
+  readonly instance: ActionInstance;
   readonly message: number;
   /** Null if the action has thrown. */
   readonly to: Ids | null;
@@ -44,7 +44,7 @@ export class Stepping {
   readonly #passed: PassedStates | null;
   /** By depth: the state after so many steps, and the step that leads from it. */
   readonly #states: Ids[] = [];
-  readonly #moves: ActionInstance[] = [];
+  readonly #instances: ActionInstance[] = [];
   readonly #messages: number[] = [];
   readonly #areEvents: boolean[] = [];
   #depthMax = 0;
@@ -80,32 +80,32 @@ export class Stepping {
     return isAllowed;
   }
 
-  /** Evaluates a move in the state at `depth`. Throws StepFailed if the action throws. */
-  evaluate(depth: number, move: ActionInstance, message: number): DecodedEvaluation {
+  /** Evaluates an action instance in the state at `depth`. Throws StepFailed if the action throws. */
+  evaluate(depth: number, instance: ActionInstance, message: number): DecodedEvaluation {
     const from = this.#states[depth];
-    const evaluation = this.#system.evaluations.of(from, move, message);
+    const evaluation = this.#system.evaluations.of(from, instance, message);
     for (const network of evaluation.networksRead) this.networksRead.add(network);
     if (!evaluation.threw) return evaluation;
-    const checked = this.#system.checkStep(from, from, move.kind, true);
+    const checked = this.#system.checkStep(from, from, instance.kind, true);
     if (typeof checked === "string") return evaluation;
-    throw new StepFailed(checked.failure, [...this.stepsTo(depth), { move, message, to: null }]);
+    throw new StepFailed(checked.failure, [...this.stepsTo(depth), { instance, message, to: null }]);
   }
 
   /** Makes the state at `depth + 1`. Returns false if the outcome is not possible. */
   apply(depth: number, effect: OutcomeEffect): boolean {
     if (effect.spendsBudget)
       for (const slot of this.#unspentSlots) if (effect.variables.includes(slot)) return false;
-    this.#areEvents[depth] = isEvent(effect);
+    this.#areEvents[depth] = isBudgeted(effect);
     return this.#system.apply(this.#states[depth], effect, this.stateAt(depth + 1));
   }
 
   /** Checks the step that `apply` has made. Returns false if a constraint excludes it. Throws StepFailed. */
-  check(depth: number, move: ActionInstance, message: number): boolean {
-    this.#moves[depth] = move;
+  check(depth: number, instance: ActionInstance, message: number): boolean {
+    this.#instances[depth] = instance;
     this.#messages[depth] = message;
     this.stepCount++;
-    this.takenCounts[move.kind]++;
-    const checked = this.#checked(this.#states[depth], this.#states[depth + 1], move.kind);
+    this.takenCounts[instance.kind]++;
+    const checked = this.#checked(this.#states[depth], this.#states[depth + 1], instance.kind);
     if (typeof checked === "string") return checked === "inside";
     throw new StepFailed(checked.failure, this.stepsTo(depth + 1));
   }
@@ -121,12 +121,12 @@ export class Stepping {
 
   /** Returns the ordinal of the action if the step from `depth` is an event; else -1. */
   eventAt(depth: number): number {
-    return this.#areEvents[depth] ? this.#moves[depth].kind : -1;
+    return this.#areEvents[depth] ? this.#instances[depth].kind : -1;
   }
 
   stepsTo(depth: number): UnresolvedStep[] {
-    return this.#moves
+    return this.#instances
       .slice(0, depth)
-      .map((move, at) => ({ move, message: this.#messages[at], to: this.#states[at + 1].slice() }));
+      .map((instance, at) => ({ instance, message: this.#messages[at], to: this.#states[at + 1].slice() }));
   }
 }

@@ -53,7 +53,7 @@ export class WalkTrack implements Track {
     const system = this.#system;
     const path = takePacedWalk(system, new Random(seed, this.#walkCount++), depthMax, mustStop);
     this.#stepCount += path.steps.length;
-    for (const { offer } of path.steps) this.#taken.add(offer.move.words[0]);
+    for (const { choice } of path.steps) this.#taken.add(choice.instance.words[0]);
     this.#novelty.note([system.starts[path.start], ...path.steps.map(({ to }) => to)]);
     for (const goal of system.reached) this.#reached.add(goal);
     return path.failure === null ? null : { sized: this.#sized, system, path };

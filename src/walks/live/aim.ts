@@ -34,12 +34,12 @@ export class Aim {
   }
 
   /** Returns a fault of the node that has just met a rare step; null if there is none. */
-  fault<State>(system: System<State>, state: State, offers: readonly Choice[]): WalkStep<State> | null {
+  fault<State>(system: System<State>, state: State, choices: readonly Choice[]): WalkStep<State> | null {
     const target = this.#target;
     if (target === NO_NODE) return null;
     this.#target = NO_NODE;
-    const faults = offers.filter(
-      ({ move }) => move.role === "fault" && [move.from, move.to].includes(target),
+    const faults = choices.filter(
+      ({ instance }) => instance.role === "fault" && [instance.from, instance.to].includes(target),
     );
     return firstStep(system, state, this.#random.shuffled(faults), this.#random);
   }

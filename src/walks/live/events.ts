@@ -25,15 +25,15 @@ export class LiveEventChooser {
   readonly #routineBudget: number;
   /** By kind. A kind gets its weight when it is first enabled, because only then its budget shows. */
   readonly #weights: number[] = [];
-  /** By move: the number of the event that took it last. */
+  /** By action instance: the number of the event that took it last. */
   readonly #takenAt: number[] = [];
   readonly #burstingKinds = new Set<number>();
   /** The kind that the next event takes if it can; null for any. */
   #nextKind: number | null = null;
   #count = 0;
-  /** The last offers, and their groups by kind. The offers of events seldom change. */
-  #grouped: { readonly offers: readonly Choice[]; readonly kinds: readonly Choice[][] } = {
-    offers: [],
+  /** The last choices, and their groups by kind. They seldom change. */
+  #grouped: { readonly choices: readonly Choice[]; readonly kinds: readonly Choice[][] } = {
+    choices: [],
     kinds: [],
   };
 
@@ -42,11 +42,12 @@ export class LiveEventChooser {
     this.#routineBudget = random.pick([3, 10, 10]);
   }
 
-  next<State>(system: System<State>, state: State, offers: readonly Choice[]): WalkStep<State> | null {
-    const repeats = this.#nextKind === null ? [] : offers.filter(({ move }) => move.kind === this.#nextKind);
-    const step = this.#stepOf(system, state, repeats) ?? this.#ofDrawnKind(system, state, offers);
+  next<State>(system: System<State>, state: State, choices: readonly Choice[]): WalkStep<State> | null {
+    const repeats =
+      this.#nextKind === null ? [] : choices.filter(({ instance }) => instance.kind === this.#nextKind);
+    const step = this.#stepOf(system, state, repeats) ?? this.#ofDrawnKind(system, state, choices);
     if (step === null) return null;
-    const { kind } = step.offer.move;
+    const { kind } = step.choice.instance;
     this.#nextKind = this.#burstingKinds.has(kind) && this.#random.chance(BURST) ? kind : null;
     return step;
   }
@@ -54,12 +55,12 @@ export class LiveEventChooser {
   #ofDrawnKind<State>(
     system: System<State>,
     state: State,
-    offers: readonly Choice[],
+    choices: readonly Choice[],
   ): WalkStep<State> | null {
-    const kinds = this.#kindsOf(offers);
-    const weights = kinds.map(([{ move }]) => this.#weights[move.kind] ?? 1);
+    const kinds = this.#kindsOf(choices);
+    const weights = kinds.map(([{ instance }]) => this.#weights[instance.kind] ?? 1);
     for (let at = this.#random.index(weights); at >= 0; at = this.#random.index(weights)) {
-      if (this.#weighs(system, state, kinds[at])) return this.#ofDrawnKind(system, state, offers);
+      if (this.#weighs(system, state, kinds[at])) return this.#ofDrawnKind(system, state, choices);
       const step = this.#stepOf(system, state, kinds[at]);
       if (step !== null) return step;
       weights[at] = 0;
@@ -67,22 +68,22 @@ export class LiveEventChooser {
     return null;
   }
 
-  #kindsOf(offers: readonly Choice[]): readonly Choice[][] {
-    const old = this.#grouped.offers;
-    if (old.length !== offers.length || offers.some((offer, at) => offer !== old[at]))
-      this.#grouped = { offers, kinds: groups(offers, ({ move }) => move.kind) };
+  #kindsOf(choices: readonly Choice[]): readonly Choice[][] {
+    const old = this.#grouped.choices;
+    if (old.length !== choices.length || choices.some((choice, at) => choice !== old[at]))
+      this.#grouped = { choices, kinds: groups(choices, ({ instance }) => instance.kind) };
     return this.#grouped.kinds;
   }
 
-  /** Gives the kind of the offers its weight, if it has none and is enabled. Returns whether it did. */
-  #weighs<State>(system: System<State>, state: State, offers: readonly Choice[]): boolean {
-    const [{ move }] = offers;
-    if (this.#weights[move.kind] !== undefined) return false;
-    for (const offer of offers) {
-      const budget = system.budgetOf?.(state, offer) ?? null;
+  /** Gives the kind of the choices its weight, if it has none and is enabled. Returns whether it did. */
+  #weighs<State>(system: System<State>, state: State, choices: readonly Choice[]): boolean {
+    const [{ instance }] = choices;
+    if (this.#weights[instance.kind] !== undefined) return false;
+    for (const choice of choices) {
+      const budget = system.budgetOf?.(state, choice) ?? null;
       if (budget === null) continue;
-      this.#weights[move.kind] = this.#drawWeight(move, budget);
-      if (budget <= BURST_BUDGET_MAX && move.from !== NO_NODE) this.#burstingKinds.add(move.kind);
+      this.#weights[instance.kind] = this.#drawWeight(instance, budget);
+      if (budget <= BURST_BUDGET_MAX && instance.from !== NO_NODE) this.#burstingKinds.add(instance.kind);
       return true;
     }
     return false;
@@ -95,25 +96,25 @@ export class LiveEventChooser {
   }
 
   /** Nodes often take turns, so that each follower gets a timeout, and an old and a new leader both get requests. */
-  #stepOf<State>(system: System<State>, state: State, offers: readonly Choice[]): WalkStep<State> | null {
-    const ordered = this.#random.shuffled(offers);
-    const takenAt = ({ move }: Choice): number => this.#takenAt[move.ordinal] ?? 0;
+  #stepOf<State>(system: System<State>, state: State, choices: readonly Choice[]): WalkStep<State> | null {
+    const ordered = this.#random.shuffled(choices);
+    const takenAt = ({ instance }: Choice): number => this.#takenAt[instance.ordinal] ?? 0;
     if (this.#random.chance(0.7)) ordered.sort((a, b) => takenAt(a) - takenAt(b));
     const step = firstStep(system, state, ordered, this.#random);
-    if (step !== null) this.#takenAt[step.offer.move.ordinal] = ++this.#count;
+    if (step !== null) this.#takenAt[step.choice.instance.ordinal] = ++this.#count;
     return step;
   }
 }
 
-/** Returns a step of the first offer that is enabled, and evaluates no later offer. */
+/** Returns a step of the first choice that is enabled, and evaluates no later choice. */
 export function firstStep<State>(
   system: System<State>,
   state: State,
-  offers: readonly Choice[],
+  choices: readonly Choice[],
   random: Random,
 ): WalkStep<State> | null {
-  for (const offer of offers) {
-    const steps = system.steps(state, offer);
+  for (const choice of choices) {
+    const steps = system.steps(state, choice);
     if (steps.length > 0) return random.pick(steps);
   }
   return null;

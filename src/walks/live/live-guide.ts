@@ -5,7 +5,7 @@ import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
 import type { WalkStep, WalkTrace } from "../system.ts";
 import { type LiveState, looksSame } from "./live-state.ts";
-import type { LiveOffer } from "./live-steps.ts";
+import type { LiveChoice } from "./live-steps.ts";
 import type { LiveSystem } from "./live-system.ts";
 
 /** `system` runs on another driver process. Throws a RuleError if the path takes another course there. */
@@ -13,26 +13,30 @@ export function guideOfLivePath(live: LiveSystem, path: WalkTrace<LiveState>, sy
   const start = system.starts.findIndex((ids) => matches(system, ids, live.starts[path.start]));
   if (start === -1) throw notRepeated(path, "its initial state");
   const steps: WalkStep<Ids>[] = [];
-  for (const [at, { offer, to, threw }] of path.steps.entries()) {
+  for (const [at, { choice, to, threw }] of path.steps.entries()) {
     const from = steps.at(-1)?.to ?? system.starts[start];
-    const step = stepsOf(system, from, offer as LiveOffer).find(
+    const step = stepsOf(system, from, choice as LiveChoice).find(
       (one) => one.threw === threw && matches(system, one.to, to),
     );
     if (step !== undefined) steps.push(step);
     // A command that leaves the digest unchanged may be a stuttering step, which a guide omits.
     else if (threw || !matches(system, from, to))
-      throw notRepeated(path, `step ${at + 1}, ${offer.move.words[0]},`);
+      throw notRepeated(path, `step ${at + 1}, ${choice.instance.words[0]},`);
   }
   return guideOf(system, { start, steps, failure: path.failure });
 }
 
-function stepsOf(system: ModelSystem, from: Ids, { move, received }: LiveOffer): readonly WalkStep<Ids>[] {
+function stepsOf(
+  system: ModelSystem,
+  from: Ids,
+  { instance, received }: LiveChoice,
+): readonly WalkStep<Ids>[] {
   const { parts, model } = system.engine;
-  const { receive } = model.actions[move.kind];
+  const { receive } = model.actions[instance.kind];
   system.makeRoom();
   const message = receive === null ? -1 : parts.internMessage(receive.network.ordinal, received);
-  const offer = system.offersOf(from, move).find((one) => one.message === message);
-  return offer === undefined ? [] : system.steps(from, offer);
+  const choice = system.choicesOf(from, instance).find((one) => one.message === message);
+  return choice === undefined ? [] : system.steps(from, choice);
 }
 
 function matches({ engine }: ModelSystem, ids: Ids, { parts }: LiveState): boolean {

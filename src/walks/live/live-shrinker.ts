@@ -12,7 +12,7 @@ import type { Random } from "../random.ts";
 import { Shrinker } from "../shrink.ts";
 import type { ActionInstance, Choice, System, WalkTrace } from "../system.ts";
 import type { LiveState } from "./live-state.ts";
-import type { LiveOffer, LiveStep } from "./live-steps.ts";
+import type { LiveChoice, LiveStep } from "./live-steps.ts";
 import { MessageOrigins } from "./message-origins.ts";
 
 type LivePath = WalkTrace<LiveState>;
@@ -59,7 +59,7 @@ export class LiveShrinker {
   }
 
   /** Tries to replace each input that is not routine by a routine one of its nodes, as a timeout may replace a restart. */
-  replaceSteps(isRoutine: (move: ActionInstance) => boolean): void {
+  replaceSteps(isRoutine: (instance: ActionInstance) => boolean): void {
     this.#cuttingCostlySteps(() => this.#replaceInputs(isRoutine));
   }
 
@@ -82,24 +82,27 @@ export class LiveShrinker {
   }
 
   #deleteAll(): void {
-    this.#deleteGroups(({ offer }) => offer.move.kind);
+    this.#deleteGroups(({ choice }) => choice.instance.kind);
     this.#deleteBlocks();
     for (let length = Number.POSITIVE_INFINITY; this.#best.steps.length < length;) {
       length = this.#best.steps.length;
-      this.#deleteGroups(({ offer }) => offer.move.kind);
+      this.#deleteGroups(({ choice }) => choice.instance.kind);
       this.#deleteGroups(({ node }) => node);
       this.#deleteSingles();
     }
   }
 
-  #replaceInputs(isRoutine: (move: ActionInstance) => boolean): void {
-    const routine = this.#system.moves.filter((move) => move.role !== "delivery" && isRoutine(move));
+  #replaceInputs(isRoutine: (instance: ActionInstance) => boolean): void {
+    const routine = this.#system.instances.filter(
+      (instance) => instance.role !== "delivery" && isRoutine(instance),
+    );
     const before = this.#best;
     for (let at = before.steps.length - 2; at >= 0; at = Math.min(at, this.#best.steps.length - 1) - 1) {
-      const { move } = this.#best.steps[at].offer;
-      if (move.role === "delivery" || isRoutine(move)) continue;
+      const { instance } = this.#best.steps[at].choice;
+      if (instance.role === "delivery" || isRoutine(instance)) continue;
       for (const other of routine)
-        if ((other.from === move.from || other.from === move.to) && this.#tryReplacing(at, other)) break;
+        if ((other.from === instance.from || other.from === instance.to) && this.#tryReplacing(at, other))
+          break;
     }
     if (this.#best !== before) this.#deleteSingles();
   }
@@ -141,7 +144,7 @@ export class LiveShrinker {
   #deleteSingles(): void {
     for (let at = this.#best.steps.length - 2; at >= 0; at = Math.min(at, this.#best.steps.length - 1) - 1) {
       const isDeleted = (_: LiveStep, place: number): boolean => place === at;
-      const isInput = this.#best.steps[at].offer.move.role !== "delivery";
+      const isInput = this.#best.steps[at].choice.instance.role !== "delivery";
       if (!this.#tryWithout(isDeleted, "exact") && isInput) this.#tryWithout(isDeleted, "loose");
     }
   }
@@ -155,10 +158,10 @@ export class LiveShrinker {
     return this.#keeps(this.#followed(steps.slice(0, first), rest, matching));
   }
 
-  #tryReplacing(at: number, move: ActionInstance): boolean {
+  #tryReplacing(at: number, instance: ActionInstance): boolean {
     if (this.#isOver) return false;
     const { steps } = this.#best;
-    const other = { offer: { move, message: -1, content: 0 }, outcome: 0 };
+    const other = { choice: { instance, message: -1, content: 0 }, outcome: 0 };
     return this.#keeps(this.#followed(steps.slice(0, at), [other, ...steps.slice(at + 1)], "loose"));
   }
 
@@ -169,16 +172,16 @@ export class LiveShrinker {
   }
 
   /** Returns null if the step was cut short. */
-  #outcomesOf(state: LiveState, offer: Choice): readonly LiveStep[] | null {
-    const take = (): readonly LiveStep[] => this.#system.steps(state, offer);
-    const mayCut = this.#verified?.steps.at(-1)?.offer.move.kind === offer.move.kind;
+  #outcomesOf(state: LiveState, choice: Choice): readonly LiveStep[] | null {
+    const take = (): readonly LiveStep[] => this.#system.steps(state, choice);
+    const mayCut = this.#verified?.steps.at(-1)?.choice.instance.kind === choice.instance.kind;
     return mayCut ? this.#library.limitedTo(CUT_COMMANDS, take) : take();
   }
 
   /** Extends `steps` by those of `planned` that are enabled, until one fails. */
   #followed(
     steps: LiveStep[],
-    planned: readonly Pick<LiveStep, "offer" | "outcome">[],
+    planned: readonly Pick<LiveStep, "choice" | "outcome">[],
     matching: Matching,
   ): LivePath {
     const system = this.#system;
@@ -186,15 +189,15 @@ export class LiveShrinker {
     let state = steps.at(-1)?.to ?? system.starts[start];
     const origins = new MessageOrigins(this.#best.steps, steps);
     for (const old of planned) {
-      const offers = system.offersOf(state, old.offer.move);
-      const offer = origins.offerFor(old, offers) ?? closestOffer(offers, old.offer, matching);
-      if (offer === undefined) continue;
+      const choices = system.choicesOf(state, old.choice.instance);
+      const choice = origins.choiceFor(old, choices) ?? closestChoice(choices, old.choice, matching);
+      if (choice === undefined) continue;
       this.#work++;
-      const outcomes = this.#outcomesOf(state, offer);
+      const outcomes = this.#outcomesOf(state, choice);
       if (outcomes === null)
         return {
           ...this.#best,
-          steps: [...steps, { ...this.#best.steps.at(-1)!, offer, outcome: old.outcome }],
+          steps: [...steps, { ...this.#best.steps.at(-1)!, choice, outcome: old.outcome }],
         };
       const step = outcomes.at(old.outcome) ?? outcomes.at(0);
       const checked = step === undefined ? "outside" : system.check(state, step);
@@ -208,14 +211,14 @@ export class LiveShrinker {
   }
 }
 
-function closestOffer(offers: readonly Choice[], old: Choice, matching: Matching): Choice | undefined {
-  const same = offers.find(({ content }) => content === old.content);
+function closestChoice(choices: readonly Choice[], old: Choice, matching: Matching): Choice | undefined {
+  const same = choices.find(({ content }) => content === old.content);
   if (same !== undefined || matching === "exact") return same;
-  return offers.find((offer) => messageType(offer) === messageType(old)) ?? offers.at(0);
+  return choices.find((choice) => messageType(choice) === messageType(old)) ?? choices.at(0);
 }
 
-/** Returns null if the offer receives no message, or one without a type. */
-export function messageType(offer: Choice): string | null {
-  const type = ((offer as LiveOffer).received as { readonly type?: unknown } | null | undefined)?.type;
+/** Returns null if the choice receives no message, or one without a type. */
+export function messageType(choice: Choice): string | null {
+  const type = ((choice as LiveChoice).received as { readonly type?: unknown } | null | undefined)?.type;
   return typeof type === "string" ? type : null;
 }

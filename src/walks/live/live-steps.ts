@@ -1,5 +1,5 @@
 /**
- * The moves and steps of a model whose library runs on live nodes. Evaluating an offer advances a real node, and a step
+ * The action instances and steps of a model whose library runs on live nodes. Evaluating a choice advances a real node, and a step
  * that the walk then does not take costs a rebuild of that node.
  */
 
@@ -22,32 +22,32 @@ import type { SeenStep } from "../../spec/model/sees.ts";
 import type { Operation } from "../../spec/state/made.ts";
 import { Disabled } from "../../spec/state/state-variable.ts";
 import { HIDDEN } from "../../spec/values/value.ts";
-import { moveOf, nodeNames } from "../model-steps.ts";
+import { describedInstance, nodeNames } from "../model-steps.ts";
 import type { ActionInstance, Choice, WalkStep } from "../system.ts";
 import { holdsNode, isOfLibrary, type LiveState, nextState } from "./live-state.ts";
 import { MemoizedCall } from "./memoized-call.ts";
 
-export interface LiveOffer extends Choice {
-  /** The message itself; null if the move receives none. */
+export interface LiveChoice extends Choice {
+  /** The message itself; null if the action instance receives none. */
   readonly received: unknown;
-  readonly memory: OfferMemory;
+  readonly memory: ChoiceMemory;
 }
 
 /** For each outcome of an action, its operations that spend a budget. */
 type Spendings = readonly (readonly Operation[])[];
 
-/** The memoized calls of an offer's action. Each is null until it is needed. */
-interface OfferMemory {
+/** The memoized calls of a choice's action. Each is null until it is needed. */
+interface ChoiceMemory {
   evaluations: MemoizedCall<ActionResult> | null;
   spendings: MemoizedCall<Spendings> | null;
 }
 
-/** The offers of a move, for the value that its link had last. */
-interface KnownOffers {
-  /** The slot of the link; -1 if the move has none. */
+/** The choices of an action instance, for the value that its link had last. */
+interface KnownChoices {
+  /** The slot of the link; -1 if the action instance has none. */
   readonly slot: number;
   link: unknown;
-  offers: readonly LiveOffer[];
+  choices: readonly LiveChoice[];
 }
 
 /** Splits items into runs of those that `joins` accepts. Every other item is a run of its own. */
@@ -83,15 +83,15 @@ export interface LiveStep extends WalkStep<LiveState> {
 
 export class LiveSteps {
   readonly nodes: readonly string[];
-  readonly moves: readonly ActionInstance[];
+  readonly instances: readonly ActionInstance[];
   readonly stepper: Stepper;
   readonly #library: LiveLibrary;
-  /** By move. */
-  readonly #offers: readonly KnownOffers[];
-  /** The moves in their order. Neighbours without a link share an array, because their offers never change. */
+  /** By action instance. */
+  readonly #choices: readonly KnownChoices[];
+  /** The action instances in their order. Neighbours without a link share an array, because their choices never change. */
   readonly #runs: readonly (readonly ActionInstance[])[];
   /** By run, for the runs without a link. */
-  readonly #fixedOffers: (readonly LiveOffer[])[] = [];
+  readonly #fixedChoices: (readonly LiveChoice[])[] = [];
   /** By kind: the slot of a budget that the kind was seen to spend. */
   readonly #budgets: number[] = [];
   readonly #hashes = new WeakMap<object, number>();
@@ -101,51 +101,53 @@ export class LiveSteps {
     this.#library = library;
     this.stepper = new Stepper(model);
     this.nodes = nodeNames(model);
-    this.moves = this.stepper.instances.map((instance) => moveOf(instance, this.nodes));
-    this.#offers = this.stepper.instances.map(({ slot }) => ({ slot, link: undefined, offers: [] }));
-    this.#runs = runsOf(this.moves, ({ ordinal }) => this.#offers[ordinal].slot < 0);
+    this.instances = this.stepper.instances.map((instance) => describedInstance(instance, this.nodes));
+    this.#choices = this.stepper.instances.map(({ slot }) => ({ slot, link: undefined, choices: [] }));
+    this.#runs = runsOf(this.instances, ({ ordinal }) => this.#choices[ordinal].slot < 0);
   }
 
-  offersOf({ parts }: LiveState, move: ActionInstance): readonly LiveOffer[] {
-    const known = this.#offers[move.ordinal];
+  choicesOf({ parts }: LiveState, instance: ActionInstance): readonly LiveChoice[] {
+    const known = this.#choices[instance.ordinal];
     const link = known.slot < 0 ? null : parts[known.slot];
     if (known.link !== link) {
-      const offers = messagesFor(this.stepper.instances[move.ordinal], readerOf(parts)).map((received) => {
-        const content = received === null ? 0 : this.#hashOf(received as object);
-        return {
-          move,
-          message: received === null ? -1 : content,
-          content,
-          received,
-          memory: { evaluations: null, spendings: null },
-        };
-      });
-      known.offers = offers.sort((a, b) => a.content - b.content);
+      const choices = messagesFor(this.stepper.instances[instance.ordinal], readerOf(parts)).map(
+        (received) => {
+          const content = received === null ? 0 : this.#hashOf(received as object);
+          return {
+            instance,
+            message: received === null ? -1 : content,
+            content,
+            received,
+            memory: { evaluations: null, spendings: null },
+          };
+        },
+      );
+      known.choices = choices.sort((a, b) => a.content - b.content);
       known.link = link;
     }
-    return known.offers;
+    return known.choices;
   }
 
-  offers(state: LiveState): Choice[] {
-    const byRun = this.#runs.map((moves, at) => {
-      if (moves.length === 1) return this.offersOf(state, moves[0]);
-      this.#fixedOffers[at] ??= moves.flatMap((move) => this.offersOf(state, move));
-      return this.#fixedOffers[at];
+  choices(state: LiveState): Choice[] {
+    const byRun = this.#runs.map((instances, at) => {
+      if (instances.length === 1) return this.choicesOf(state, instances[0]);
+      this.#fixedChoices[at] ??= instances.flatMap((instance) => this.choicesOf(state, instance));
+      return this.#fixedChoices[at];
     });
     return ([] as Choice[]).concat(...byRun);
   }
 
-  steps(state: LiveState, offer: Choice): readonly LiveStep[] {
-    if (this.lacksBudget(state, offer)) return [];
-    const { role, from, to, kind } = offer.move;
+  steps(state: LiveState, choice: Choice): readonly LiveStep[] {
+    if (this.lacksBudget(state, choice)) return [];
+    const { role, from, to, kind } = choice.instance;
     const node = role === "delivery" ? to : from;
     const { commandCount } = this.#library;
-    const { outcomes, error } = this.#evaluate(state, offer as LiveOffer);
+    const { outcomes, error } = this.#evaluate(state, choice as LiveChoice);
     if (error !== null) {
-      const unchanged = { offer, outcome: 0, to: state, node, isFault: false, spendsBudget: false };
+      const unchanged = { choice, outcome: 0, to: state, node, isFault: false, spendsBudget: false };
       return [{ ...unchanged, threw: true, thrown: error.message }];
     }
-    const instance = this.stepper.instances[offer.move.ordinal];
+    const instance = this.stepper.instances[choice.instance.ordinal];
     const steps: LiveStep[] = [];
     for (const { operations, fault, argument } of outcomes) {
       const parts = this.#applied(state.parts, operations);
@@ -156,7 +158,7 @@ export class LiveSteps {
       const spending = operations.find(({ code }) => code === "spend");
       if (spending !== undefined && role !== "delivery") this.#budgets[kind] = spending.slot;
       steps.push({
-        offer,
+        choice,
         outcome: steps.length,
         to: nextState(state, parts),
         node,
@@ -176,8 +178,8 @@ export class LiveSteps {
     return null;
   }
 
-  budgetOf(state: LiveState, offer: Choice): number | null {
-    const spent = this.#spendingsOf(state, offer as LiveOffer).at(0);
+  budgetOf(state: LiveState, choice: Choice): number | null {
+    const spent = this.#spendingsOf(state, choice as LiveChoice).at(0);
     if (spent === undefined) return null;
     return spent.at(0)?.kind.limit ?? Number.POSITIVE_INFINITY;
   }
@@ -193,35 +195,39 @@ export class LiveSteps {
     );
   }
 
-  /** Most offers that a walk tries are disabled, and stay so. An offer is memoized once it has been disabled. */
-  #evaluate({ parts }: LiveState, offer: LiveOffer): ActionResult {
-    const { memory } = offer;
+  /** Most choices that a walk tries are disabled, and stay so. A choice is memoized once it has been disabled. */
+  #evaluate({ parts }: LiveState, choice: LiveChoice): ActionResult {
+    const { memory } = choice;
     if (memory.evaluations !== null) return memory.evaluations.resultIn(parts);
-    const result = this.#call(offer, readerOf(parts));
+    const result = this.#call(choice, readerOf(parts));
     if (isDisabled(result))
-      memory.evaluations = new MemoizedCall(this.#library, (partAt) => this.#call(offer, partAt), isDisabled);
+      memory.evaluations = new MemoizedCall(
+        this.#library,
+        (partAt) => this.#call(choice, partAt),
+        isDisabled,
+      );
     return result;
   }
 
-  #call({ move, received }: LiveOffer, partAt: PartAt): ActionResult {
-    const instance = this.stepper.instances[move.ordinal];
-    return evaluateAction(instance, received, (slot) => this.normalized(partAt(slot), slot));
+  #call({ instance, received }: LiveChoice, partAt: PartAt): ActionResult {
+    const declared = this.stepper.instances[instance.ordinal];
+    return evaluateAction(declared, received, (slot) => this.normalized(partAt(slot), slot));
   }
 
   /** Runs the action without the library. */
-  #spendingsOf({ parts }: LiveState, offer: LiveOffer): Spendings {
-    offer.memory.spendings ??= new MemoizedCall<Spendings>(this.#library, (partAt) => {
-      const outcomes = this.#library.dryRun(() => supposing(() => this.#call(offer, partAt).outcomes)) ?? [];
+  #spendingsOf({ parts }: LiveState, choice: LiveChoice): Spendings {
+    choice.memory.spendings ??= new MemoizedCall<Spendings>(this.#library, (partAt) => {
+      const outcomes = this.#library.dryRun(() => supposing(() => this.#call(choice, partAt).outcomes)) ?? [];
       return outcomes.map(({ operations }) => operations.filter(({ code }) => code === "spend"));
     });
-    return offer.memory.spendings.resultIn(parts);
+    return choice.memory.spendings.resultIn(parts);
   }
 
   /** An empty budget disables a step only after the action has run, so this asks a dry run. */
-  lacksBudget(state: LiveState, offer: Choice): boolean {
-    const budget = this.#budgets[offer.move.kind];
+  lacksBudget(state: LiveState, choice: Choice): boolean {
+    const budget = this.#budgets[choice.instance.kind];
     if (budget === undefined || state.parts[budget] !== 0) return false;
-    const spendings = this.#spendingsOf(state, offer as LiveOffer);
+    const spendings = this.#spendingsOf(state, choice as LiveChoice);
     const spends = ({ slot, operand }: Operation): boolean => slot === budget && operand !== 0;
     return spendings.length > 0 && spendings.every((operations) => operations.some(spends));
   }

@@ -18,7 +18,7 @@ import { DEADLOCK, type ModelSystemOptions } from "../model-system.ts";
 import type { Checked, Choice, Trait, WalkedSystem } from "../system.ts";
 import { CheckedStep } from "./checked-step.ts";
 import { isOfLibrary, type LiveState } from "./live-state.ts";
-import { type LiveOffer, type LiveStep, LiveSteps } from "./live-steps.ts";
+import { type LiveChoice, type LiveStep, LiveSteps } from "./live-steps.ts";
 import { RepeatedQuestion } from "./repeated-question.ts";
 import { changeTrait, messageTrait } from "./traits.ts";
 
@@ -51,8 +51,8 @@ export class LiveSystem extends LiveSteps implements WalkedSystem<LiveState> {
 
   check(from: LiveState, step: LiveStep): Checked {
     const before = from.shown;
-    const { to, offer, threw } = step;
-    const [action] = offer.move.words;
+    const { to, choice, threw } = step;
+    const [action] = choice.instance.words;
     if (threw)
       return this.#options.known.includes(action) ? this.avoid(from, step, action) : { failure: action };
     // A search with digests may take this for a stuttering step.
@@ -91,12 +91,12 @@ export class LiveSystem extends LiveSteps implements WalkedSystem<LiveState> {
   }
 
   traitsOf(from: LiveState, step: LiveStep): Trait[] {
-    const received = (offer: Choice): unknown => (offer as LiveOffer).received;
-    const waiting = this.moves.filter(({ role, from }) => role === "delivery" && from === step.node);
+    const received = (choice: Choice): unknown => (choice as LiveChoice).received;
+    const waiting = this.instances.filter(({ role, from }) => role === "delivery" && from === step.node);
     return [
-      changeTrait(from, step, received(step.offer)),
-      ...waiting.flatMap((move) =>
-        this.offersOf(step.to, move).map((one) => messageTrait(one, received(one))),
+      changeTrait(from, step, received(step.choice)),
+      ...waiting.flatMap((instance) =>
+        this.choicesOf(step.to, instance).map((one) => messageTrait(one, received(one))),
       ),
     ];
   }
@@ -121,8 +121,8 @@ export class LiveSystem extends LiveSteps implements WalkedSystem<LiveState> {
       if (typeof part === "number") sum = avalanche(sum + part + 1);
       else if (isOfLibrary(part))
         sum = avalanche(sum + cached(this.#viewHashes, part, () => hashOfView(part)));
-    for (const { move, content } of this.offers(state))
-      if (move.role === "delivery") sum = avalanche(sum + content);
+    for (const { instance, content } of this.choices(state))
+      if (instance.role === "delivery") sum = avalanche(sum + content);
     return sum;
   }
 
@@ -156,7 +156,7 @@ export class LiveSystem extends LiveSteps implements WalkedSystem<LiveState> {
     const { kind, of } = question;
     if (kind === "invariant") return !allHold(instances, null);
     if (kind === "step") {
-      const applies = step !== null && !of.except.includes(step.offer.move.words[0]);
+      const applies = step !== null && !of.except.includes(step.choice.instance.words[0]);
       return applies && !allHold(instances, step.label ?? null);
     }
     if (this.reached.has(of.name)) return false;

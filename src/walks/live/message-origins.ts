@@ -4,7 +4,7 @@
  */
 import { HIDDEN } from "../../spec/values/value.ts";
 import type { Choice } from "../system.ts";
-import type { LiveMessage, LiveOffer, LiveStep } from "./live-steps.ts";
+import type { LiveChoice, LiveMessage, LiveStep } from "./live-steps.ts";
 
 /** A message is the one with this `rank` among those of its type that `sender` sent to its receiver. */
 interface Origin {
@@ -33,18 +33,18 @@ export class MessageOrigins {
     for (const step of kept) this.noteRepeated(step, step);
   }
 
-  noteRepeated(old: Pick<LiveStep, "offer">, step: LiveStep): void {
+  noteRepeated(old: Pick<LiveStep, "choice">, step: LiveStep): void {
     this.#repeated.set(old, step);
   }
 
-  /** Returns the offer with the message that has taken the place of the one which `old` received, if there is one. */
-  offerFor(old: Pick<LiveStep, "offer">, offers: readonly Choice[]): Choice | undefined {
-    const received = (old.offer as LiveOffer).received as LiveMessage | null | undefined;
+  /** Returns the choice with the message that has taken the place of the one which `old` received, if there is one. */
+  choiceFor(old: Pick<LiveStep, "choice">, choices: readonly Choice[]): Choice | undefined {
+    const received = (old.choice as LiveChoice).received as LiveMessage | null | undefined;
     if (received?.[HIDDEN] === undefined) return undefined;
     const origin = this.#originOf(received, this.#steps.indexOf(old as LiveStep));
     const sender = origin && this.#repeated.get(origin.sender);
     const message = sender && siblingsOf(received, sender).at(origin.rank);
-    return message ? offers.find((offer) => isSame(message, (offer as LiveOffer).received)) : undefined;
+    return message ? choices.find((choice) => isSame(message, (choice as LiveChoice).received)) : undefined;
   }
 
   /** Of several steps that sent equal messages, the last one before the delivery counts. */

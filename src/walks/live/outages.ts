@@ -36,8 +36,8 @@ export function drawOutage(random: Random, node: number, nodeCount: number): Str
   const cutOff = new Set([node]);
   const size = 1 + random.below(Math.floor(nodeCount / 2));
   while (cutOff.size < size) cutOff.add(random.below(nodeCount));
-  const inward: Hold = ({ move }) => cutOff.has(move.to) && !cutOff.has(move.from);
-  const across: Hold = ({ move }) => cutOff.has(move.to) !== cutOff.has(move.from);
+  const inward: Hold = ({ instance }) => cutOff.has(instance.to) && !cutOff.has(instance.from);
+  const across: Hold = ({ instance }) => cutOff.has(instance.to) !== cutOff.has(instance.from);
   const outage = {
     hold: across,
     events: random.pick([2, 10, 16, 20]) + random.below(12),
@@ -78,29 +78,29 @@ export class OutageSchedule implements Schedule {
   }
 
   next<State>(system: System<State>, state: State): WalkStep<State> | null {
-    const offers = system.offers(state);
-    const messages = offers.filter(({ move }) => move.role === "delivery");
+    const choices = system.choices(state);
+    const messages = choices.filter(({ instance }) => instance.role === "delivery");
     for (const key of messages.map(keyOf))
       if (!this.#arrivals.has(key)) this.#arrivals.set(key, this.#arrivalCount++);
     if (this.#isOver(messages)) this.#advance(system.nodes.length);
-    const free = messages.filter((offer) => !this.#isHeld(offer));
+    const free = messages.filter((choice) => !this.#isHeld(choice));
     const step =
-      this.#aim.fault(system, state, offers) ??
+      this.#aim.fault(system, state, choices) ??
       (this.#random.chance(this.#haste) ? null : this.#delivery(system, state, free)) ??
-      this.#event(system, state, offers) ??
+      this.#event(system, state, choices) ??
       this.#delivery(system, state, messages);
     if (step !== null) this.#aim.note(system, state, step);
     return step;
   }
 
-  #isHeld(offer: Choice): boolean {
-    return this.#stretches[0].hold(offer) || drawnFor(this.#salt, offer.content) < this.#late;
+  #isHeld(choice: Choice): boolean {
+    return this.#stretches[0].hold(choice) || drawnFor(this.#salt, choice.content) < this.#late;
   }
 
   #isOver(messages: readonly Choice[]): boolean {
     const [stretch] = this.#stretches;
     return (
-      stretch.events <= 0 && (stretch.deliveries-- <= 0 || messages.every((offer) => this.#isHeld(offer)))
+      stretch.events <= 0 && (stretch.deliveries-- <= 0 || messages.every((choice) => this.#isHeld(choice)))
     );
   }
 
@@ -118,24 +118,24 @@ export class OutageSchedule implements Schedule {
     if (random.chance(0.8)) this.#stretches.push(drawCalm(random, 1));
   }
 
-  #delivery<State>(system: System<State>, state: State, offers: readonly Choice[]): WalkStep<State> | null {
-    const ordered = this.#random.shuffled(offers);
-    const arrival = (offer: Choice): number => this.#arrivals.get(keyOf(offer))!;
+  #delivery<State>(system: System<State>, state: State, choices: readonly Choice[]): WalkStep<State> | null {
+    const ordered = this.#random.shuffled(choices);
+    const arrival = (choice: Choice): number => this.#arrivals.get(keyOf(choice))!;
     if (this.#random.chance(this.#seniority)) ordered.sort((a, b) => arrival(a) - arrival(b));
     const step = firstStep(system, state, ordered, this.#random);
     if (step === null) return null;
-    this.#arrivals.delete(keyOf(step.offer));
+    this.#arrivals.delete(keyOf(step.choice));
     this.#activity = system.nodes.map(
       (_, node) => 0.85 * (this.#activity[node] ?? 0) + Number(node === step.node),
     );
     return step;
   }
 
-  #event<State>(system: System<State>, state: State, offers: readonly Choice[]): WalkStep<State> | null {
+  #event<State>(system: System<State>, state: State, choices: readonly Choice[]): WalkStep<State> | null {
     const step = this.#events.next(
       system,
       state,
-      offers.filter(({ move }) => move.role !== "delivery"),
+      choices.filter(({ instance }) => instance.role !== "delivery"),
     );
     if (step === null) return null;
     this.#stretches[0].events--;
@@ -144,6 +144,6 @@ export class OutageSchedule implements Schedule {
   }
 }
 
-function keyOf({ move, content }: Choice): number {
-  return content + move.ordinal;
+function keyOf({ instance, content }: Choice): number {
+  return content + instance.ordinal;
 }

@@ -7,7 +7,7 @@ import { isOfLibrary, type LiveState } from "./live-state.ts";
 /** Returns the step's action or type of message, together with the fields that it has changed in its node's view. */
 export function changeTrait(
   from: LiveState,
-  { offer, to, node }: WalkStep<LiveState>,
+  { choice, to, node }: WalkStep<LiveState>,
   received: unknown,
 ): Trait {
   const slot = to.shown.findIndex((part, at) => part !== from.shown[at] && isOfLibrary(part));
@@ -16,14 +16,14 @@ export function changeTrait(
     isOfLibrary(before) && isOfLibrary(after)
       ? Object.keys(after).filter((name) => name !== HIDDEN && !is(before[name], after[name]))
       : [];
-  return { kind: `${nameOf(offer, received)}: ${fields.join()}`, node };
+  return { kind: `${nameOf(choice, received)}: ${fields.join()}`, node };
 }
 
 /** Returns the type of a message in flight. A fault at its receiver can still affect the delivery. */
-export function messageTrait(offer: Choice, received: unknown): Trait {
-  return { kind: nameOf(offer, received), node: offer.move.to };
+export function messageTrait(choice: Choice, received: unknown): Trait {
+  return { kind: nameOf(choice, received), node: choice.instance.to };
 }
 
-function nameOf({ move }: Choice, received: unknown): string {
-  return isOfLibrary(received) ? String(received.type) : move.words[0];
+function nameOf({ instance }: Choice, received: unknown): string {
+  return isOfLibrary(received) ? String(received.type) : instance.words[0];
 }

@@ -31,9 +31,9 @@ export function pathOf(system: ModelSystem, { trace, property }: Violation): Wal
   for (const wanted of trace.slice(1)) {
     const state = lastState(system, { start, steps, failure: null });
     const step = system
-      .offers(state)
-      .filter(({ move }) => move.words[0] === wanted.actionName)
-      .flatMap((offer) => system.steps(state, offer))
+      .choices(state)
+      .filter(({ instance }) => instance.words[0] === wanted.actionName)
+      .flatMap((choice) => system.steps(state, choice))
       .find(({ to }) => matches(to, wanted));
     if (step === undefined) return null;
     // A system skips the checks that have not read what a step changes, so it must see every step.

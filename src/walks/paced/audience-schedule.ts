@@ -29,8 +29,8 @@ const REPEAT = 0.3;
 
 type Wanted = (step: WalkStep<unknown>) => boolean;
 
-/** Draws one of the wanted steps of some offers of the current state; null if there is none. */
-type Draw<State> = (isOffered: (offer: Choice) => boolean, isWanted?: Wanted) => WalkStep<State> | null;
+/** Draws one of the wanted steps of some choices of the current state; null if there is none. */
+type Draw<State> = (isEligible: (choice: Choice) => boolean, isWanted?: Wanted) => WalkStep<State> | null;
 
 export class AudienceSchedule implements Schedule {
   readonly #random: Random;
@@ -56,41 +56,42 @@ export class AudienceSchedule implements Schedule {
   }
 
   next<State>(system: System<State>, state: State): WalkStep<State> | null {
-    const offers = system.offers(state);
-    const draw: Draw<State> = (isOffered, isWanted = () => true) =>
-      this.#drawStep(system, state, offers.filter(isOffered), isWanted);
+    const choices = system.choices(state);
+    const draw: Draw<State> = (isEligible, isWanted = () => true) =>
+      this.#drawStep(system, state, choices.filter(isEligible), isWanted);
     const response = this.#drawResponse(draw);
     if (response !== null) return response;
     const own = this.#random.chance(this.#chances.stay)
       ? draw(
-          (offer) => this.#isOwn(offer),
+          (choice) => this.#isOwn(choice),
           (step) => this.#suitsTurn(step),
         )
       : null;
     if (own !== null) return this.#continueTurn(own, system.nodes.length);
     const first =
-      draw(({ move }) => move.role !== "delivery" && move.from !== this.#actor) ?? draw(() => true);
+      draw(({ instance }) => instance.role !== "delivery" && instance.from !== this.#actor) ??
+      draw(() => true);
     return first && this.#beginTurn(first, system.nodes.length);
   }
 
   /** Returns a step that needs no decision of the actor: a delivery, or a step that only sends. */
   #drawResponse<State>(draw: Draw<State>): WalkStep<State> | null {
-    const heard = draw((offer) => offer.move.role === "delivery" && this.#hears(offer), isFaultless);
+    const heard = draw((choice) => choice.instance.role === "delivery" && this.#hears(choice), isFaultless);
     if (heard !== null) return heard;
     const sent = this.#sendsAtOnce
-      ? draw((offer) => this.#isOwn(offer) && this.#audience.includes(offer.move.to), onlySends)
+      ? draw((choice) => this.#isOwn(choice) && this.#audience.includes(choice.instance.to), onlySends)
       : null;
     if (sent !== null || !this.#random.chance(this.#chances.late)) return sent;
-    return draw(({ move }) => move.role === "delivery" && move.to === this.#actor, isFaultless);
+    return draw(({ instance }) => instance.role === "delivery" && instance.to === this.#actor, isFaultless);
   }
 
-  #isOwn({ move }: Choice): boolean {
-    return move.role === "local" && move.from === this.#actor;
+  #isOwn({ instance }: Choice): boolean {
+    return instance.role === "local" && instance.from === this.#actor;
   }
 
   #beginTurn<State>(step: WalkStep<State>, nodeCount: number): WalkStep<State> {
     this.#actor = step.node;
-    this.#kinds = [step.offer.move.kind];
+    this.#kinds = [step.choice.instance.kind];
     const majority = Math.floor(nodeCount / 2) + 1;
     this.#drawAudience(nodeCount, this.#random.chance(PUBLIC_SHARE) ? nodeCount : majority);
     return step;
@@ -98,14 +99,14 @@ export class AudienceSchedule implements Schedule {
 
   #continueTurn<State>(step: WalkStep<State>, nodeCount: number): WalkStep<State> {
     const { narrow, alone } = this.#chances;
-    this.#kinds.push(step.offer.move.kind);
+    this.#kinds.push(step.choice.instance.kind);
     if (this.#random.chance(narrow)) this.#drawAudience(nodeCount, this.#random.chance(alone) ? 1 : 2);
     return step;
   }
 
   /** A turn does not repeat the event that began it, such as an election. */
-  #suitsTurn({ spendsBudget, offer }: WalkStep<unknown>): boolean {
-    const at = this.#kinds.indexOf(offer.move.kind);
+  #suitsTurn({ spendsBudget, choice }: WalkStep<unknown>): boolean {
+    const at = this.#kinds.indexOf(choice.instance.kind);
     return !spendsBudget || at < 0 || (at > 0 && this.#random.chance(REPEAT));
   }
 
@@ -115,21 +116,21 @@ export class AudienceSchedule implements Schedule {
     this.#audience = [...audience];
   }
 
-  #hears({ move, content }: Choice): boolean {
-    const message = content + move.ordinal;
-    if (!this.#isHeard.has(message)) this.#isHeard.set(message, this.#audience.includes(move.to));
+  #hears({ instance, content }: Choice): boolean {
+    const message = content + instance.ordinal;
+    if (!this.#isHeard.has(message)) this.#isHeard.set(message, this.#audience.includes(instance.to));
     return this.#isHeard.get(message)!;
   }
 
   #drawStep<State>(
     system: System<State>,
     state: State,
-    offers: Choice[],
+    choices: Choice[],
     isWanted: Wanted,
   ): WalkStep<State> | null {
-    while (offers.length > 0) {
-      const [offer] = offers.splice(this.#random.below(offers.length), 1);
-      const steps = system.steps(state, offer).filter(isWanted);
+    while (choices.length > 0) {
+      const [choice] = choices.splice(this.#random.below(choices.length), 1);
+      const steps = system.steps(state, choice).filter(isWanted);
       if (steps.length > 0) return this.#random.pick(steps);
     }
     return null;

@@ -1,5 +1,5 @@
 /**
- * The moves and offers of the calls that take a message. A walk gets one offer for each message, which stands for all
+ * The action instances and choices of the calls that take a message. A walk gets one choice for each message, which stands for all
  * its handlers. A step names the one handler that it took, so that a plan can give that handler another message.
  */
 
@@ -7,12 +7,12 @@ import { cached, groups } from "../../base/maps.ts";
 import type { FrontEndMessage, FrontEndState, Inbox, PlainCall } from "../../spec/front-end/plain-steps.ts";
 import { type ActionInstance, type Choice, NO_NODE } from "../system.ts";
 
-export interface PlainMove extends ActionInstance {
+export interface PlainInstance extends ActionInstance {
   readonly calls: readonly PlainCall[];
 }
 
-export interface PlainOffer extends Choice {
-  readonly move: PlainMove;
+export interface PlainChoice extends Choice {
+  readonly instance: PlainInstance;
   readonly received: FrontEndMessage | null;
 }
 
@@ -20,14 +20,14 @@ export interface PlainOffer extends Choice {
 interface InboxCalls {
   readonly inbox: Inbox;
   readonly calls: readonly PlainCall[];
-  readonly offers: WeakMap<FrontEndMessage, PlainOffer>;
+  readonly choices: WeakMap<FrontEndMessage, PlainChoice>;
 }
 
 export class Deliveries {
   readonly #nodes: readonly string[];
   readonly #receivers: readonly InboxCalls[];
-  /** The moves of single calls, by link. */
-  readonly #moves = new Map<PlainCall, PlainMove[]>();
+  /** The action instances of single calls, by link. */
+  readonly #instances = new Map<PlainCall, PlainInstance[]>();
 
   constructor(calls: readonly PlainCall[], nodes: readonly string[]) {
     const receiving = calls.filter(({ inbox }) => inbox !== null);
@@ -36,53 +36,53 @@ export class Deliveries {
       .flatMap((all) =>
         groups(all, ({ alternative, nodes }) => `${alternative.isFault && alternative.kind} ${nodes[0]}`),
       )
-      .map((some) => ({ inbox: some[0].inbox!, calls: some, offers: new WeakMap() }));
+      .map((some) => ({ inbox: some[0].inbox!, calls: some, choices: new WeakMap() }));
   }
 
-  /** Returns a move for each call and link. */
-  allMoves(): PlainMove[] {
+  /** Returns an action instance for each call and link. */
+  allInstances(): PlainInstance[] {
     const ends = [NO_NODE, ...this.#nodes.keys()];
     return this.#receivers.flatMap(({ calls }) =>
-      calls.flatMap((call) => ends.flatMap((from) => ends.map((to) => this.#moveOf(call, from, to)))),
+      calls.flatMap((call) => ends.flatMap((from) => ends.map((to) => this.#instanceOf(call, from, to)))),
     );
   }
 
-  /** Appends an offer for each message. `withSpent` includes the messages of which a bag has no copy left. */
-  addOffers(state: FrontEndState, withSpent: boolean, offers: Choice[]): void {
+  /** Appends a choice for each message. `withSpent` includes the messages of which a bag has no copy left. */
+  addChoices(state: FrontEndState, withSpent: boolean, choices: Choice[]): void {
     for (const receiver of this.#receivers) {
       const { pending, spent } = receiver.inbox.messagesIn(state);
       for (const message of withSpent ? [...pending, ...spent] : pending)
-        offers.push(receiver.offers.get(message) ?? this.#newOffer(receiver, message));
+        choices.push(receiver.choices.get(message) ?? this.#newChoice(receiver, message));
     }
   }
 
-  /** Returns the offers of a move of one call: those of all messages on its link. */
-  offersOf(state: FrontEndState, move: PlainMove): PlainOffer[] {
-    const [call] = move.calls;
+  /** Returns the choices of an action instance of one call: those of all messages on its link. */
+  choicesOf(state: FrontEndState, instance: PlainInstance): PlainChoice[] {
+    const [call] = instance.calls;
     const { pending, spent } = call.inbox!.messagesIn(state);
     return [...pending, ...spent]
-      .filter((message) => message.from === move.from && receiverOf(call, message) === move.to)
-      .map((message) => offerOf(move, message));
+      .filter((message) => message.from === instance.from && receiverOf(call, message) === instance.to)
+      .map((message) => choiceOf(instance, message));
   }
 
-  offerTo(call: PlainCall, message: FrontEndMessage): PlainOffer {
-    return offerOf(this.#moveOf(call, message.from, receiverOf(call, message)), message);
+  choiceTo(call: PlainCall, message: FrontEndMessage): PlainChoice {
+    return choiceOf(this.#instanceOf(call, message.from, receiverOf(call, message)), message);
   }
 
-  #newOffer({ calls, offers }: InboxCalls, message: FrontEndMessage): PlainOffer {
-    const offer = offerOf({ ...this.offerTo(calls[0], message).move, calls }, message);
-    offers.set(message, offer);
-    return offer;
+  #newChoice({ calls, choices }: InboxCalls, message: FrontEndMessage): PlainChoice {
+    const choice = choiceOf({ ...this.choiceTo(calls[0], message).instance, calls }, message);
+    choices.set(message, choice);
+    return choice;
   }
 
-  #moveOf(call: PlainCall, from: number, to: number): PlainMove {
-    const moves = cached(this.#moves, call, () => []);
+  #instanceOf(call: PlainCall, from: number, to: number): PlainInstance {
+    const instances = cached(this.#instances, call, () => []);
     const link = (from + 1) * (this.#nodes.length + 1) + to + 1;
-    moves[link] ??= moveOf(call, { from, to, ordinal: link }, [
+    instances[link] ??= describedInstance(call, { from, to, ordinal: link }, [
       this.#nodes[from] ?? "",
       this.#nodes[to] ?? "",
     ]);
-    return moves[link];
+    return instances[link];
   }
 }
 
@@ -90,16 +90,16 @@ function receiverOf({ nodes }: PlainCall, { to }: FrontEndMessage): number {
   return to === NO_NODE ? (nodes[0] ?? NO_NODE) : to;
 }
 
-function offerOf(move: PlainMove, received: FrontEndMessage): PlainOffer {
-  return { move, message: received.hash, content: received.hash, received };
+function choiceOf(instance: PlainInstance, received: FrontEndMessage): PlainChoice {
+  return { instance, message: received.hash, content: received.hash, received };
 }
 
-/** No guide names a plain move, so its ordinal need not be an index. `ends` has the names of a link's nodes. */
-export function moveOf(
+/** No guide names a plain action instance, so its ordinal need not be an index. `ends` has the names of a link's nodes. */
+export function describedInstance(
   call: PlainCall,
   place: Pick<ActionInstance, "from" | "to" | "ordinal">,
   ends: readonly string[] = [],
-): PlainMove {
+): PlainInstance {
   const { kind, name, isFault } = call.alternative;
   return {
     ordinal: place.ordinal,

@@ -10,7 +10,7 @@ import type { FrontEndState, PlainSteps } from "../../spec/front-end/plain-steps
 import { drawnFor, type Random } from "../random.ts";
 import type { Choice, System, WalkStep } from "../system.ts";
 import type { Schedule } from "../walk.ts";
-import type { PlainOffer } from "./deliveries.ts";
+import type { PlainChoice } from "./deliveries.ts";
 import type { PlainSystem } from "./plain-system.ts";
 
 type Steps = readonly WalkStep<FrontEndState>[];
@@ -27,11 +27,11 @@ export class PlainSchedule implements Schedule {
     const preferred = drawPreference(plain, random);
     const view = (withSpent: boolean): System<FrontEndState> => ({
       nodes: system.nodes,
-      moves: [],
+      instances: [],
       starts: system.starts,
-      offersOf: system.offersOf.bind(system),
-      offers: (state) => system.offers(state, withSpent),
-      steps: (state, offer: Choice) => preferred(system.steps(state, offer as PlainOffer)),
+      choicesOf: system.choicesOf.bind(system),
+      choices: (state) => system.choices(state, withSpent),
+      steps: (state, choice: Choice) => preferred(system.steps(state, choice as PlainChoice)),
       check: system.check.bind(system),
       checkEnd: system.checkEnd.bind(system),
     });
@@ -48,7 +48,7 @@ export class PlainSchedule implements Schedule {
   }
 }
 
-/** Returns a function that mostly keeps only the preferred outcomes of an offer. */
+/** Returns a function that mostly keeps only the preferred outcomes of a choice. */
 function drawPreference(plain: PlainSteps, random: Random): (steps: Steps) => Steps {
   const salt = random.salt();
   const largest = (steps: Steps): Steps => {
@@ -57,7 +57,7 @@ function drawPreference(plain: PlainSteps, random: Random): (steps: Steps) => St
     return steps.filter((_, at) => sizes[at] === sizeMax);
   };
   const firstOrLast = (steps: Steps): Steps =>
-    drawnFor(salt, steps[0].offer.move.kind) < 0.5 ? steps.slice(0, 1) : steps.slice(-1);
+    drawnFor(salt, steps[0].choice.instance.kind) < 0.5 ? steps.slice(0, 1) : steps.slice(-1);
   const prefer = random.pick([null, null, largest, firstOrLast]);
   const strength = random.pick([0.9, 1]);
   return (steps) => (prefer !== null && steps.length > 1 && random.chance(strength) ? prefer(steps) : steps);

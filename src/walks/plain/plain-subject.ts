@@ -16,7 +16,7 @@ import { Shrinker } from "../shrink.ts";
 import type { Shrinking, WalkedModel, WalkerSetup } from "../subject.ts";
 import type { WalkStep, WalkTrace } from "../system.ts";
 import type { Schedule } from "../walk.ts";
-import type { PlainOffer } from "./deliveries.ts";
+import type { PlainChoice } from "./deliveries.ts";
 import { PlainSchedule } from "./plain-schedule.ts";
 import { PlainSystem } from "./plain-system.ts";
 import { ignoresGuesses, UnguidedSchedule } from "./unguided-schedule.ts";
@@ -92,11 +92,11 @@ export class PlainSubject implements WalkedModel<FrontEndState> {
     return guideOf(system, { start: first, steps: taken, failure: null });
   }
 
-  #stepLike(system: ModelSystem, from: Ids, { offer, to }: WalkStep<FrontEndState>): WalkStep<Ids> | null {
-    const { action } = (offer as PlainOffer).move.calls[0].alternative;
+  #stepLike(system: ModelSystem, from: Ids, { choice, to }: WalkStep<FrontEndState>): WalkStep<Ids> | null {
+    const { action } = (choice as PlainChoice).instance.calls[0].alternative;
     system.makeRoom();
-    for (const one of system.offers(from)) {
-      if (one.move.words[0] !== action) continue;
+    for (const one of system.choices(from)) {
+      if (one.instance.words[0] !== action) continue;
       const step = system.steps(from, one).find((made) => !made.threw && this.#equals(system, made.to, to));
       if (step !== undefined) return step;
     }

@@ -7,7 +7,7 @@ import { callBegins, callEnds } from "../../search/spec-calls.ts";
 import type { FrontEndState, PlainCall, PlainSteps, PlainTest } from "../../spec/front-end/plain-steps.ts";
 import { DEADLOCK, type ModelSystemOptions } from "../model-system.ts";
 import { type Checked, type Choice, NO_NODE, type WalkedSystem, type WalkStep } from "../system.ts";
-import { Deliveries, moveOf, type PlainMove, type PlainOffer } from "./deliveries.ts";
+import { Deliveries, describedInstance, type PlainChoice, type PlainInstance } from "./deliveries.ts";
 
 /** A test, and its name in the message about an evaluation that does not return. */
 interface Test {
@@ -24,7 +24,7 @@ export class PlainSystem implements WalkedSystem<FrontEndState> {
   readonly #options: Omit<ModelSystemOptions, "properties">;
   readonly #properties: readonly Test[];
   readonly #constraints: readonly Test[];
-  readonly #local: readonly PlainOffer[];
+  readonly #local: readonly PlainChoice[];
   readonly #deliveries: Deliveries;
   /** By kind. */
   readonly #labels: string[] = [];
@@ -35,7 +35,7 @@ export class PlainSystem implements WalkedSystem<FrontEndState> {
     this.#options = options;
     this.#properties = plain.properties.filter(({ name }) => !options.known.includes(name)).map(labelled);
     this.#constraints = plain.constraints.map(labelled);
-    this.#local = plain.calls.filter(({ inbox }) => inbox === null).map(localOffer);
+    this.#local = plain.calls.filter(({ inbox }) => inbox === null).map(localChoice);
     this.#deliveries = new Deliveries(plain.calls, plain.nodes);
     for (const { alternative } of plain.calls)
       this.#labels[alternative.kind] = `action ${alternative.action}`;
@@ -43,45 +43,48 @@ export class PlainSystem implements WalkedSystem<FrontEndState> {
     this.startFailures = this.starts.map((start) => this.#violatedBy(null, start));
   }
 
-  get moves(): PlainMove[] {
-    return [...this.#local.map(({ move }) => move), ...this.#deliveries.allMoves()];
+  get instances(): PlainInstance[] {
+    return [...this.#local.map(({ instance }) => instance), ...this.#deliveries.allInstances()];
   }
 
-  /** Omits the messages that a move cannot take, because a handler takes few of those on its link. */
-  offersOf(state: FrontEndState, move: PlainMove): readonly Choice[] {
-    if (move.calls[0].inbox === null) return [this.#local[move.ordinal]];
-    return this.#deliveries.offersOf(state, move).filter((offer) => this.steps(state, offer).length > 0);
+  /** Omits the messages that an action instance cannot take, because a handler takes few of those on its link. */
+  choicesOf(state: FrontEndState, instance: PlainInstance): readonly Choice[] {
+    if (instance.calls[0].inbox === null) return [this.#local[instance.ordinal]];
+    return this.#deliveries
+      .choicesOf(state, instance)
+      .filter((choice) => this.steps(state, choice).length > 0);
   }
 
   /** Without `withSpent`, omits the messages of which a bag has no copy left. Few actions take them. */
-  offers(state: FrontEndState, withSpent = true): Choice[] {
-    const offers: Choice[] = [];
-    for (const offer of this.#local) if (!offer.move.calls[0].isKnownDisabled(state)) offers.push(offer);
-    this.#deliveries.addOffers(state, withSpent, offers);
-    return offers;
+  choices(state: FrontEndState, withSpent = true): Choice[] {
+    const choices: Choice[] = [];
+    for (const choice of this.#local)
+      if (!choice.instance.calls[0].isKnownDisabled(state)) choices.push(choice);
+    this.#deliveries.addChoices(state, withSpent, choices);
+    return choices;
   }
 
-  steps(state: FrontEndState, offer: PlainOffer): WalkStep<FrontEndState>[] {
+  steps(state: FrontEndState, choice: PlainChoice): WalkStep<FrontEndState>[] {
     const steps: WalkStep<FrontEndState>[] = [];
-    for (const call of offer.move.calls) {
-      const successors = this.#successors(state, call, offer);
+    for (const call of choice.instance.calls) {
+      const successors = this.#successors(state, call, choice);
       if (successors?.length === 0) continue;
-      const own = offer.received === null ? offer : this.#deliveries.offerTo(call, offer.received);
-      const { role, from, to: receiver } = own.move;
-      const [node, isFault] = [offer.received === null ? from : receiver, role === "fault"];
+      const own = choice.received === null ? choice : this.#deliveries.choiceTo(call, choice.received);
+      const { role, from, to: receiver } = own.instance;
+      const [node, isFault] = [choice.received === null ? from : receiver, role === "fault"];
       const threw = successors === null;
       let outcome = 0;
       for (const to of successors ?? [state]) {
         if (!threw && this.#isDisabled(state, to)) continue;
         const spendsBudget = call.spends(state, to);
-        steps.push({ offer: own, outcome: outcome++, to, node, isFault, spendsBudget, threw });
+        steps.push({ choice: own, outcome: outcome++, to, node, isFault, spendsBudget, threw });
       }
     }
     return steps;
   }
 
-  check(from: FrontEndState, { to, offer, threw }: WalkStep<FrontEndState>): Checked {
-    if (threw) return { failure: (offer as PlainOffer).move.calls[0].alternative.action };
+  check(from: FrontEndState, { to, choice, threw }: WalkStep<FrontEndState>): Checked {
+    if (threw) return { failure: (choice as PlainChoice).instance.calls[0].alternative.action };
     const failure = this.#violatedBy(from, to);
     return failure === null ? this.#constrained(from, to) : { failure };
   }
@@ -103,7 +106,7 @@ export class PlainSystem implements WalkedSystem<FrontEndState> {
   #successors(
     state: FrontEndState,
     call: PlainCall,
-    { received }: PlainOffer,
+    { received }: PlainChoice,
   ): readonly FrontEndState[] | null {
     if (call.isKnownDisabled(state)) return [];
     const { kind, action } = call.alternative;
@@ -149,7 +152,7 @@ function answerOf({ test, label }: Test, from: FrontEndState | null, to: FrontEn
   return answer;
 }
 
-function localOffer(call: PlainCall, ordinal: number): PlainOffer {
+function localChoice(call: PlainCall, ordinal: number): PlainChoice {
   const link = { from: call.nodes[0] ?? NO_NODE, to: call.nodes.at(-1) ?? NO_NODE };
-  return { move: moveOf(call, { ...link, ordinal }), message: -1, content: 0, received: null };
+  return { instance: describedInstance(call, { ...link, ordinal }), message: -1, content: 0, received: null };
 }

@@ -23,9 +23,9 @@ export class UnguidedSchedule implements Schedule {
   }
 
   next<State>(system: System<State>, state: State): WalkStep<State> | null {
-    for (const offers of this.#drawn(groups(system.offers(state), ({ move }) => move.kind)))
-      for (const offer of this.#drawn(offers)) {
-        const steps = system.steps(state, offer);
+    for (const choices of this.#drawn(groups(system.choices(state), ({ instance }) => instance.kind)))
+      for (const choice of this.#drawn(choices)) {
+        const steps = system.steps(state, choice);
         if (steps.length > 0) return this.#random.pick(steps);
       }
     return null;

@@ -1,5 +1,5 @@
 /**
- * A fair run continues a path with fair actions only. It goes in sweeps, and each sweep gives every fair move a turn,
+ * A fair run continues a path with fair actions only. It goes in sweeps, and each sweep gives every fair action instance a turn,
  * in random order.
  *
  * An event is a step that spends a budget or crosses a bound, such as a timeout. A run takes one event at a time, after
@@ -11,7 +11,7 @@ import type { Ids } from "../model-steps.ts";
 import type { Random } from "../random.ts";
 import type { ActionInstance, Choice, WalkStep } from "../system.ts";
 import { BROKEN, beyondBounds } from "./beyond-bounds.ts";
-import type { FairMoves } from "./fair-moves.ts";
+import type { FairInstances } from "./fair-instances.ts";
 import { type Goals, isSameState, type TracePoint } from "./goals.ts";
 import type { SlowRunLimit } from "./pace.ts";
 import type { RunStyle } from "./run-styles.ts";
@@ -29,9 +29,9 @@ export class FairRun {
   stepsBeyond = 0;
   /** Set if the run has ended because it cannot tell what the system would do beyond a bound. */
   obstacle: ProgressObstacle | null = null;
-  readonly #moves: FairMoves;
+  readonly #instances: FairInstances;
   readonly #random: Random;
-  /** The kinds of move whose steps are all events. */
+  /** The kinds of action instance whose steps are all events. */
   readonly #late: Set<number>;
   readonly #style: RunStyle;
   readonly #pace: SlowRunLimit | undefined;
@@ -39,8 +39,8 @@ export class FairRun {
   #isBeyond = false;
   #isOutside = false;
 
-  constructor(moves: FairMoves, ids: Ids, style: RunStyle, pace?: SlowRunLimit) {
-    this.#moves = moves;
+  constructor(instances: FairInstances, ids: Ids, style: RunStyle, pace?: SlowRunLimit) {
+    this.#instances = instances;
     this.#ids = ids;
     this.#random = style.random;
     this.#late = new Set(style.late);
@@ -61,8 +61,8 @@ export class FairRun {
     for (let hasMoved = true; hasMoved;) {
       this.sweeps++;
       hasMoved = false;
-      for (const move of this.#random.shuffled(this.#moves.all))
-        for (const step of this.#late.has(move.kind) ? [] : this.#turn(move)) {
+      for (const instance of this.#random.shuffled(this.#instances.all))
+        for (const step of this.#late.has(instance.kind) ? [] : this.#turn(instance)) {
           hasMoved = true;
           yield step;
         }
@@ -89,7 +89,7 @@ export class FairRun {
     if (!this.#isBeyond) return evaluate();
     const pace = this.#pace;
     if (pace !== undefined && this.stepsBeyond > pace.stepsBeyondMax) return this.#block("slow");
-    const guarded = (): Result | typeof BROKEN => beyondBounds(this.#moves.system.engine, evaluate);
+    const guarded = (): Result | typeof BROKEN => beyondBounds(this.#instances.system.engine, evaluate);
     const result = pace === undefined ? guarded() : pace.timed(this.stepsBeyond, guarded);
     return result === BROKEN ? this.#block("error") : result;
   }
@@ -99,9 +99,9 @@ export class FairRun {
     return null;
   }
 
-  *#turn(move: ActionInstance): Generator<WalkStep<Ids>> {
-    for (let count = 0; count < (move.role === "delivery" ? DELIVERIES_MAX : 1); count++) {
-      const step = this.isBlocked ? null : this.#attempted(() => this.#ordinaryStep(move));
+  *#turn(instance: ActionInstance): Generator<WalkStep<Ids>> {
+    for (let count = 0; count < (instance.role === "delivery" ? DELIVERIES_MAX : 1); count++) {
+      const step = this.isBlocked ? null : this.#attempted(() => this.#ordinaryStep(instance));
       if (step === null) return;
       yield this.#taken(step);
       // A fixed number of deliveries could always lead back to the same state.
@@ -109,40 +109,40 @@ export class FairRun {
     }
   }
 
-  #ordinaryStep(move: ActionInstance): WalkStep<Ids> | null {
-    for (const offer of this.#random.shuffled(this.#moves.system.offersOf(this.#ids, move))) {
-      const steps = this.#moves.steps(this.#ids, offer).filter((step) => this.#isOrdinary(step));
+  #ordinaryStep(instance: ActionInstance): WalkStep<Ids> | null {
+    for (const choice of this.#random.shuffled(this.#instances.system.choicesOf(this.#ids, instance))) {
+      const steps = this.#instances.steps(this.#ids, choice).filter((step) => this.#isOrdinary(step));
       if (steps.length > 0) return steps.find(({ threw }) => threw) ?? this.#random.pick(steps);
     }
     return null;
   }
 
-  #isOrdinary({ offer, spendsBudget, to }: WalkStep<Ids>): boolean {
-    if ((spendsBudget && !this.#style.staysWithin) || this.#late.has(offer.move.kind)) return false;
-    return this.#isOutside || this.#moves.isInside(to);
+  #isOrdinary({ choice, spendsBudget, to }: WalkStep<Ids>): boolean {
+    if ((spendsBudget && !this.#style.staysWithin) || this.#late.has(choice.instance.kind)) return false;
+    return this.#isOutside || this.#instances.isInside(to);
   }
 
   #event(): WalkStep<Ids> | null {
-    for (const offer of this.#random.shuffled(this.#moves.offers(this.#ids))) {
-      const event = this.#eventOf(offer);
+    for (const choice of this.#random.shuffled(this.#instances.choices(this.#ids))) {
+      const event = this.#eventOf(choice);
       if (event !== null || this.isBlocked) return event;
     }
     return null;
   }
 
-  #eventOf(offer: Choice): WalkStep<Ids> | null {
-    const within = this.#moves.steps(this.#ids, offer);
+  #eventOf(choice: Choice): WalkStep<Ids> | null {
+    const within = this.#instances.steps(this.#ids, choice);
     const thrown = within.find(({ threw }) => threw);
     if (thrown !== undefined) return thrown;
-    const lifted = this.#moves.liftedSteps(this.#ids, offer, this.stepsBeyond + 2);
+    const lifted = this.#instances.liftedSteps(this.#ids, choice, this.stepsBeyond + 2);
     if (lifted === null) this.#block("error");
     const beyond = (lifted ?? []).filter((step) => !within.some(({ to }) => isSameState(to, step.to)));
     const events = [...within.filter((step) => !this.#isOrdinary(step)), ...beyond];
     if (events.length === 0) return null;
     const event = this.#random.pick(events);
-    const leavesConstraints = !this.#isOutside && !this.#moves.isInside(event.to);
+    const leavesConstraints = !this.#isOutside && !this.#instances.isInside(event.to);
     // The constraints cannot mark events from here on, so the kind that has left them stays an event.
-    if (leavesConstraints) this.#late.add(offer.move.kind);
+    if (leavesConstraints) this.#late.add(choice.instance.kind);
     this.#isOutside ||= leavesConstraints;
     this.#isBeyond ||= leavesConstraints || beyond.includes(event);
     return event;

@@ -11,7 +11,7 @@ import {
 } from "../../search/liveness/fair-steps.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { Ids } from "../model-steps.ts";
-import type { FairMoves } from "./fair-moves.ts";
+import type { FairInstances } from "./fair-instances.ts";
 import { type Goal, type Goals, isSameState, pointsAfter, type TracePoint } from "./goals.ts";
 
 /** Longer loops are not found. The limit keeps the cost of a step constant in a very long walk. */
@@ -28,23 +28,25 @@ export interface WalkLasso {
 }
 
 export class Lassos {
-  readonly #moves: FairMoves;
+  readonly #instances: FairInstances;
   readonly #goals: Goals;
   readonly #steps: FairSteps;
   readonly #known = new Map<string, StateSteps | null>();
 
-  constructor(moves: FairMoves, goals: Goals) {
-    this.#moves = moves;
+  constructor(instances: FairInstances, goals: Goals) {
+    this.#instances = instances;
     this.#goals = goals;
-    this.#steps = fairSteps(moves.system.engine);
+    this.#steps = fairSteps(instances.system.engine);
   }
 
   /** Returns the violation of a behaviour that stops at `end`, if it is fair. */
   stoppingAt(end: TracePoint): WalkLasso | null {
     const [goal] = this.#goals.openSince(end.index, end);
     if (goal === undefined) return null;
-    // This test is cheap, and mostly enough. Deliveries come last among the offers, and are the most likely steps.
-    const canMove = this.#moves.offers(end.ids).findLast((one) => this.#moves.steps(end.ids, one).length > 0);
+    // This test is cheap, and mostly enough. Deliveries come last among the choices, and are the most likely steps.
+    const canMove = this.#instances
+      .choices(end.ids)
+      .findLast((one) => this.#instances.steps(end.ids, one).length > 0);
     return canMove === undefined && this.#enabledIn(end.ids)?.length === 0 ? { goal, end, loop: [] } : null;
   }
 
@@ -78,7 +80,7 @@ export class Lassos {
       for (const process of enabled) enabledCounts.set(process, (enabledCounts.get(process) ?? 0) + 1);
       // Several arguments of the action may lead to the same state. Any of them is a step of the spec.
       const same = this.#stepsIn(before!.ids)!.changes.filter(
-        ({ instance, to }) => instance.ordinal === step!.offer.move.ordinal && isSameState(to, ids),
+        ({ instance, to }) => instance.ordinal === step!.choice.instance.ordinal && isSameState(to, ids),
       );
       const change = same.find(({ process }) => enabled.includes(process) && !taken.has(process)) ?? same[0];
       loop.push(change);
@@ -103,8 +105,9 @@ export class Lassos {
   }
 
   #evaluated(ids: Ids): StateSteps | null {
-    const moves = this.#moves;
-    if (moves.offers(ids).some((offer) => moves.steps(ids, offer).some(({ threw }) => threw))) return null;
+    const instances = this.#instances;
+    if (instances.choices(ids).some((choice) => instances.steps(ids, choice).some(({ threw }) => threw)))
+      return null;
     try {
       return this.#steps.of(ids);
     } catch (error) {

@@ -11,7 +11,7 @@ import type { ModelSystem } from "../model-system.ts";
 import { Random } from "../random.ts";
 import { NO_NODE, type WalkTrace } from "../system.ts";
 import { addAnswer, type FairRunTally, type FairRunVerdict } from "./answers.ts";
-import { FairMoves } from "./fair-moves.ts";
+import { FairInstances } from "./fair-instances.ts";
 import { FairRun } from "./fair-run.ts";
 import { type Goal, Goals, pointsAfter, type TracePoint } from "./goals.ts";
 import { Lassos, type WalkLasso } from "./lassos.ts";
@@ -70,7 +70,7 @@ export interface ProgressTestOptions {
 export class ProgressTest {
   readonly #system: ModelSystem;
   readonly #options: ProgressTestOptions;
-  readonly #moves: FairMoves;
+  readonly #instances: FairInstances;
   readonly #goals: Goals;
   readonly #lassos: Lassos;
   readonly #stalls: Stalls;
@@ -87,9 +87,9 @@ export class ProgressTest {
     this.#system = system;
     this.#options = options;
     this.#goals = goals;
-    this.#moves = new FairMoves(system);
-    this.#lassos = new Lassos(this.#moves, goals);
-    this.#stalls = new Stalls(this.#moves, goals, options.meter);
+    this.#instances = new FairInstances(system);
+    this.#lassos = new Lassos(this.#instances, goals);
+    this.#stalls = new Stalls(this.#instances, goals, options.meter);
   }
 
   /**
@@ -148,7 +148,7 @@ export class ProgressTest {
   #disturbed(from: TracePoint, random: Random): Seen {
     let end = from;
     for (let left = 1 + random.below(DISTURBANCES_MAX); left > 0; left--) {
-      const step = this.#moves.unfairStep(end.ids, from.step?.node ?? NO_NODE, random);
+      const step = this.#instances.unfairStep(end.ids, from.step?.node ?? NO_NODE, random);
       if (step === null) break;
       this.#options.meter.steps++;
       end = this.#goals.after(end, step);
@@ -180,7 +180,7 @@ export class ProgressTest {
     let finding = this.#errorAt(end, end.thrower);
     for (const step of steps) {
       // A state with a fair step is no dead end.
-      if (!this.#moves.isFair(step)) finding ??= named(this.#lassos.stoppingAt(end));
+      if (!this.#instances.isFair(step)) finding ??= named(this.#lassos.stoppingAt(end));
       if (finding !== null) break;
       end = this.#goals.after(end, step);
       finding = this.#foundAt(end);
@@ -190,7 +190,7 @@ export class ProgressTest {
 
   #screen(from: TracePoint, random: Random, stepsMax: number, seeksStall = true): Screened {
     const { meter } = this.#options;
-    const run = new FairRun(this.#moves, from.ids, drawStyle(this.#moves, random), meter.pace);
+    const run = new FairRun(this.#instances, from.ids, drawStyle(this.#instances, random), meter.pace);
     const goals = new RunGoals(this.#goals.all, from);
     let [end, point, lastOpenSweep] = [from, from, 0];
     const ended = (finding: ProgressFinding | null, cutBy: FairRunVerdict | null = null): Screened => {
@@ -199,7 +199,8 @@ export class ProgressTest {
     for (const step of run.steps()) {
       meter.steps++;
       const isReal = run.stepsBeyond === 0;
-      if (step.threw) return ended(isReal ? this.#errorAt(end, step.offer.move.words[0]) : null, "error");
+      if (step.threw)
+        return ended(isReal ? this.#errorAt(end, step.choice.instance.words[0]) : null, "error");
       if (meter.mustStop() || (!isReal && !seeksStall)) return ended(null, "stopped");
       const next = run.pointAfter(this.#goals, point, step);
       if (next === null) return ended(null, run.obstacle);

@@ -6,7 +6,7 @@
 import type { ProgressObstacle } from "../../search/methods/simulation-result.ts";
 import type { Ids } from "../model-steps.ts";
 import type { WalkStep } from "../system.ts";
-import type { FairMoves } from "./fair-moves.ts";
+import type { FairInstances } from "./fair-instances.ts";
 import { FairRun } from "./fair-run.ts";
 import type { Goal, Goals, TracePoint } from "./goals.ts";
 import type { SlowRunLimit } from "./pace.ts";
@@ -64,13 +64,13 @@ export interface StalledRun {
 }
 
 export class Stalls {
-  readonly #moves: FairMoves;
+  readonly #instances: FairInstances;
   readonly #goals: Goals;
   readonly #meter: StepMeter;
   readonly #known = new Map<string, StalledRun | NoStall>();
 
-  constructor(moves: FairMoves, goals: Goals, meter: StepMeter) {
-    this.#moves = moves;
+  constructor(instances: FairInstances, goals: Goals, meter: StepMeter) {
+    this.#instances = instances;
     this.#goals = goals;
     this.#meter = meter;
   }
@@ -87,7 +87,7 @@ export class Stalls {
   }
 
   #runs(end: TracePoint, goals: readonly Goal[], patience: Patience): StalledRun | NoStall {
-    const [long, ...short] = stallStyles(this.#moves);
+    const [long, ...short] = stallStyles(this.#instances);
     let open = goals;
     for (const style of short.reverse()) {
       const run = this.#run(end, open, style, patience.short);
@@ -95,14 +95,15 @@ export class Stalls {
       open = run.open;
     }
     // These runs only remove the goals that they meet. An obstacle in one of them hides no stall.
-    for (const style of refutingStyles(this.#moves)) open = this.#run(end, open, style, patience.short).open;
+    for (const style of refutingStyles(this.#instances))
+      open = this.#run(end, open, style, patience.short).open;
     if (open.length > 0 && this.#meter.mustStop()) return { answer: "stopped", open };
     // The long run is the most expensive, so it comes last.
     return this.#run(end, open, long, patience.long);
   }
 
   #run(from: TracePoint, goals: readonly Goal[], style: RunStyle, sweepsMax: number): StalledRun | NoStall {
-    const run = new FairRun(this.#moves, from.ids, style, this.#meter.pace);
+    const run = new FairRun(this.#instances, from.ids, style, this.#meter.pace);
     const lastSweeps = new Map<string, number>();
     let [point, open, writtenBytes] = [from, goals, 0];
     let lastSweep = sweepsMax;
@@ -126,7 +127,7 @@ export class Stalls {
       if (open.length === 0) return { answer: "decided", open };
       // Budgets are finite, so a run within the bounds can wait until they are spent.
       if (style.staysWithin && step.spendsBudget) lastSweep = run.sweeps + sweepsMax;
-      lastSweeps.set(step.offer.move.words[0], run.sweeps);
+      lastSweeps.set(step.choice.instance.words[0], run.sweeps);
       const isFull = point.index - from.index >= STEPS_MAX || writtenBytes >= WRITTEN_BYTES_MAX;
       if (isFull && run.sweeps < Math.min(SWEEPS, sweepsMax)) return { answer: "large", open };
       if (isFull || run.sweeps > lastSweep)
@@ -136,7 +137,7 @@ export class Stalls {
   }
 
   #bytesWritten(from: Ids, { to }: WalkStep<Ids>): number {
-    const { parts } = this.#moves.system.engine;
+    const { parts } = this.#instances.system.engine;
     let count = 0;
     for (let slot = 0; slot < to.length; slot++)
       if (from[slot] !== to[slot]) count += parts.viewOf(parts.kindAt[slot], to[slot]).length;

@@ -77,10 +77,10 @@ function violationOf(system: ModelSystem, finding: ProgressFinding): Violation |
 
 /** Returns the step that leads to a point, with its arguments. */
 function stepTo({ engine: { transitions } }: ModelSystem, { before, step, ids }: TracePoint): EncodedStep {
-  const { offer, isFault } = step!;
-  const instance = transitions.instances[offer.move.ordinal];
+  const { choice, isFault } = step!;
+  const instance = transitions.instances[choice.instance.ordinal];
   const outcome = transitions
-    .observe(instance, offer.message, before!.ids)
+    .observe(instance, choice.message, before!.ids)
     .outcomes.find(({ steps, fault }) => {
       const to = transitions.replay.applyTo(steps, before!.ids);
       return to !== null && isSameState(to, ids) && (fault !== null) === isFault;

@@ -101,46 +101,46 @@ export class TurnSchedule implements Schedule {
 
   /** Returns null at the end of the turn. */
   #nextOfTurn<State>(turn: Turn, system: System<State>, state: State): WalkStep<State> | null {
-    const offers = system.offers(state);
-    const events = eventsOf(turn.node, offers, system, state);
+    const choices = system.choices(state);
+    const events = eventsOf(turn.node, choices, system, state);
     this.#notePowers(turn, events);
-    const due = offers.filter((offer) => offer.move.role !== "fault" && !this.#mustWait(turn, offer));
+    const due = choices.filter((choice) => choice.instance.role !== "fault" && !this.#mustWait(turn, choice));
     if (turn.stepCount++ >= STEPS_PER_NODE_MAX * system.nodes.length) return null;
     return this.#drawResponse(due, system, state) ?? this.#drawEvent(turn, events);
   }
 
   #notePowers(turn: Turn, events: readonly WalkStep<unknown>[]): void {
     const countBefore = turn.powers.size;
-    for (const { offer } of events) turn.powers.add(offer.move.kind);
+    for (const { choice } of events) turn.powers.add(choice.instance.kind);
     if (turn.stepCount === 0 || turn.powers.size === countBefore) return;
     if (this.#narrowing > 0 && this.#random.chance(this.#narrowing)) turn.audience ??= this.#random.salt();
     else turn.isSilent ||= this.#random.chance(this.#silence);
   }
 
-  #mustWait({ node, absent, isSilent, audience }: Turn, { move, content }: Choice): boolean {
-    if (move.role !== "delivery") return false;
-    const message = content + move.ordinal;
+  #mustWait({ node, absent, isSilent, audience }: Turn, { instance, content }: Choice): boolean {
+    if (instance.role !== "delivery") return false;
+    const message = content + instance.ordinal;
     if (!this.#waits.has(message)) {
-      const isUnheard = isSilent || (audience !== null && drawnFor(audience, move.to) >= HEARD_SHARE);
-      this.#waits.set(message, move.to === absent || (isUnheard && move.from === node));
+      const isUnheard = isSilent || (audience !== null && drawnFor(audience, instance.to) >= HEARD_SHARE);
+      this.#waits.set(message, instance.to === absent || (isUnheard && instance.from === node));
     }
     return this.#waits.get(message)!;
   }
 
   /** Draws a delivery, or a local step that spends no budget, such as a write to disk. */
   #drawResponse<State>(
-    offers: readonly Choice[],
+    choices: readonly Choice[],
     system: System<State>,
     state: State,
   ): WalkStep<State> | null {
     const urn = new Urn(
       this.#random,
-      offers.map(({ move }) => (move.role === "delivery" ? 1 : LOCAL)),
+      choices.map(({ instance }) => (instance.role === "delivery" ? 1 : LOCAL)),
     );
     for (let at = urn.draw(); at >= 0; at = urn.draw()) {
-      const isDelivery = offers[at].move.role === "delivery";
+      const isDelivery = choices[at].instance.role === "delivery";
       const steps = system
-        .steps(state, offers[at])
+        .steps(state, choices[at])
         .filter((step) => (isDelivery ? !step.isFault : !step.spendsBudget));
       if (steps.length > 0) return this.#random.pick(steps);
     }
@@ -150,22 +150,24 @@ export class TurnSchedule implements Schedule {
   #drawEvent<State>(turn: Turn, events: readonly WalkStep<State>[]): WalkStep<State> | null {
     if (turn.eventsLeft === 0 || events.length === 0) return null;
     const event =
-      events[this.#random.index(events.map(({ offer }) => (turn.taken.has(offer.move.kind) ? REPEATED : 1)))];
+      events[
+        this.#random.index(events.map(({ choice }) => (turn.taken.has(choice.instance.kind) ? REPEATED : 1)))
+      ];
     if (--turn.eventsLeft === 0) turn.isSilent ||= this.#random.chance(SILENT_END_SHARE);
-    turn.taken.add(event.offer.move.kind);
+    turn.taken.add(event.choice.instance.kind);
     return event;
   }
 }
 
-/** Returns the enabled events of a node. `offers` are those of the state. */
+/** Returns the enabled events of a node. `choices` are those of the state. */
 export function eventsOf<State>(
   node: number,
-  offers: readonly Choice[],
+  choices: readonly Choice[],
   system: System<State>,
   state: State,
 ): WalkStep<State>[] {
-  return offers
-    .filter(({ move }) => move.role === "local" && move.from === node)
-    .flatMap((offer) => system.steps(state, offer))
+  return choices
+    .filter(({ instance }) => instance.role === "local" && instance.from === node)
+    .flatMap((choice) => system.steps(state, choice))
     .filter(({ spendsBudget }) => spendsBudget);
 }

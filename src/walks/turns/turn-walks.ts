@@ -15,6 +15,6 @@ export function mayHaveTurns(walk: number): boolean {
  */
 export function hasRivals<State>(system: System<State>): boolean {
   const start = system.starts.at(0);
-  if (start === undefined || !system.moves.some(({ role }) => role === "delivery")) return false;
-  return RIVALS.every((node) => eventsOf(node, system.offers(start), system, start).length > 0);
+  if (start === undefined || !system.instances.some(({ role }) => role === "delivery")) return false;
+  return RIVALS.every((node) => eventsOf(node, system.choices(start), system, start).length > 0);
 }

@@ -76,7 +76,7 @@ describe.each<[string, Omit<Reads, "isStale">]>([
       known: [],
     });
     const stepsFrom = (state: Int32Array) =>
-      system.offers(state).flatMap((offer) => system.steps(state, offer));
+      system.choices(state).flatMap((choice) => system.steps(state, choice));
     const first = stepsFrom(system.starts[0]);
     expect(first.map((step) => system.check(system.starts[0], step))).toEqual(["inside", "inside"]);
     expect(stepsFrom(first[0].to).map((step) => system.check(first[0].to, step))).toContainEqual({

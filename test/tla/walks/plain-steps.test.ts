@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import type { FrontEndState } from "../../../src/spec/front-end/plain-steps.ts";
 import { textOf } from "../../../src/tla/values/text.ts";
 import type { TlaValue } from "../../../src/tla/values/value.ts";
-import type { PlainOffer } from "../../../src/walks/plain/deliveries.ts";
+import type { PlainChoice } from "../../../src/walks/plain/deliveries.ts";
 import { PlainSchedule } from "../../../src/walks/plain/plain-schedule.ts";
 import { PlainSystem } from "../../../src/walks/plain/plain-system.ts";
 import { Random } from "../../../src/walks/random.ts";
@@ -41,7 +41,9 @@ function levelsOf(one: TlaCase): number[] {
   for (let level = system.starts.filter(isNew); level.length > 0;) {
     counts.push(level.length);
     level = level
-      .flatMap((state) => system.offers(state).flatMap((offer) => system.steps(state, offer as PlainOffer)))
+      .flatMap((state) =>
+        system.choices(state).flatMap((choice) => system.steps(state, choice as PlainChoice)),
+      )
       .map(({ to }) => to)
       .filter(isNew);
   }
@@ -107,7 +109,7 @@ Small == noise < 30 /\ \A i \in Node : done[i] < 2`,
 
 test("alternatives get the names of the innermost actions, and roles from the guesses", () => {
   const rolesOf = (one: TlaCase) => [
-    ...new Set(systemOf(one).system.moves.map(({ words, role }) => `${words[0]}: ${role}`)),
+    ...new Set(systemOf(one).system.instances.map(({ words, role }) => `${words[0]}: ${role}`)),
   ];
   expect(rolesOf(WRAPPED)).toEqual(["Next > Work: local", "Next > Never: local", "Next > Crash: fault"]);
   expect(rolesOf(BAG)).toEqual([
@@ -118,17 +120,17 @@ test("alternatives get the names of the innermost actions, and roles from the gu
 
 test("a delivery has the link of its message, also between numbered nodes", () => {
   const steps = walksOf(BAG, 30, 10).flatMap((path) => path.steps);
-  const pings = steps.filter(({ offer }) => offer.move.words[0] === "Receive > OnPing");
-  const links = pings.map(({ offer: { move }, node }) => `${move.from}->${move.to} at ${node}`);
+  const pings = steps.filter(({ choice }) => choice.instance.words[0] === "Receive > OnPing");
+  const links = pings.map(({ choice: { instance }, node }) => `${instance.from}->${instance.to} at ${node}`);
   expect(new Set(links)).toEqual(new Set(["0->1 at 1", "1->0 at 0"]));
-  expect(steps.map(({ offer }) => offer.move.words[0])).toContain("Echo");
+  expect(steps.map(({ choice }) => choice.instance.words[0])).toContain("Echo");
 });
 
 describe("a guard with several true branches", () => {
   const stepsOf = (guard: string) => {
     const { system } = systemOf(counter(raw`${guard} /\ x' = 1 /\ y' = y`));
     const [start] = system.starts;
-    return system.offers(start).flatMap((offer) => system.steps(start, offer as PlainOffer));
+    return system.choices(start).flatMap((choice) => system.steps(start, choice as PlainChoice));
   };
 
   test("gives one step, where TLC generates one for each combination", () => {
@@ -233,7 +235,7 @@ Receive == ${receive}
 Next == Send \/ Receive`,
   });
   const takenIn = (one: TlaCase) =>
-    new Set(walksOf(one, 10, 10).flatMap(({ steps }) => steps.map(({ offer }) => offer.move.words[0])));
+    new Set(walksOf(one, 10, 10).flatMap(({ steps }) => steps.map(({ choice }) => choice.instance.words[0])));
 
   test.each([
     raw`\E m \in net : \E n \in 1..2 : A(n, m) \/ B(n, m)`,

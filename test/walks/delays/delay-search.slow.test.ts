@@ -26,7 +26,11 @@ function searched(model: Model, rules: DelayRules, depthMax = 200) {
     if (path === null) continue;
     const other = systemOf(model, false, 1);
     expect(statesOf(other, guideOf(system, path))).toHaveLength(path.steps.length + 1);
-    return { search, failure: path.failure, actions: path.steps.map(({ offer }) => offer.move.words[0]) };
+    return {
+      search,
+      failure: path.failure,
+      actions: path.steps.map(({ choice }) => choice.instance.words[0]),
+    };
   }
   return { search, failure: null, actions: [] };
 }

@@ -6,24 +6,32 @@ import type { Choice, System, WalkStep } from "../../../src/walks/system.ts";
 
 const RESTARTS = [0, 1, 2].map(
   (node): Choice => ({
-    move: { ordinal: node, kind: 0, role: "fault", from: node, to: node, words: ["Restart"] },
+    instance: { ordinal: node, kind: 0, role: "fault", from: node, to: node, words: ["Restart"] },
     message: -1,
     content: 0,
   }),
 );
 
-function stepOf(offer: Choice, isFault: boolean): WalkStep<number> {
-  return { offer, outcome: 0, to: 0, node: offer.move.from, isFault, spendsBudget: false, threw: false };
+function stepOf(choice: Choice, isFault: boolean): WalkStep<number> {
+  return {
+    choice,
+    outcome: 0,
+    to: 0,
+    node: choice.instance.from,
+    isFault,
+    spendsBudget: false,
+    threw: false,
+  };
 }
 
 /** A state is the number of a step. Only step 20 is of another kind, and concerns node 2. */
 const system: System<number> = {
   nodes: ["n1", "n2", "n3"],
-  moves: RESTARTS.map(({ move }) => move),
+  instances: RESTARTS.map(({ instance }) => instance),
   starts: [0],
-  offersOf: (_, move) => [RESTARTS[move.ordinal]],
-  offers: () => [...RESTARTS],
-  steps: (_, offer) => [stepOf(offer, true)],
+  choicesOf: (_, instance) => [RESTARTS[instance.ordinal]],
+  choices: () => [...RESTARTS],
+  steps: (_, choice) => [stepOf(choice, true)],
   traitsOf: (at) => [at === 20 ? { kind: "snapshot", node: 2 } : { kind: "append", node: 0 }],
   check: () => "inside",
   checkEnd: () => null,

@@ -80,7 +80,7 @@ function walked(model: Model, limits: Limits): Walked {
     const random = new Random(1, paths.length);
     const schedule = paths.length % 4 === 3 ? new MixedSchedule(random) : new OutageSchedule(random);
     const { steps, failure } = walk(system, schedule, { start: 0, steps: [], failure: null }, DEPTH);
-    paths.push({ steps: steps.map(({ offer }) => `${offer.move.words} ${offer.content}`), failure });
+    paths.push({ steps: steps.map(({ choice }) => `${choice.instance.words} ${choice.content}`), failure });
     if (failure !== null) failures++;
   }
   return { paths, reached: [...system.reached], evaluations };

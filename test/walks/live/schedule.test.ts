@@ -11,10 +11,10 @@ const KIND = { ping: 0, rare: 1, request: 2, answer: 3 };
 const NODES = [0, 1, 2];
 type Messages = readonly Choice[];
 
-function offerOf(kind: number, from: number, to: number, content = 0): Choice {
+function choiceOf(kind: number, from: number, to: number, content = 0): Choice {
   const role = kind < KIND.request ? "local" : "delivery";
   return {
-    move: { ordinal: 9 * kind + 3 * from + to, kind, role, from, to, words: [] },
+    instance: { ordinal: 9 * kind + 3 * from + to, kind, role, from, to, words: [] },
     message: -1,
     content,
   };
@@ -22,25 +22,34 @@ function offerOf(kind: number, from: number, to: number, content = 0): Choice {
 
 /** The content of a message is 100 times the number of the step that sent it. */
 function sentBy({ kind, from, to }: ActionInstance, step: number): Choice[] {
-  if (kind === KIND.request) return [offerOf(KIND.answer, to, from, 100 * step)];
+  if (kind === KIND.request) return [choiceOf(KIND.answer, to, from, 100 * step)];
   const peers = kind === KIND.ping ? NODES.filter((peer) => peer !== from) : [];
-  return peers.map((peer) => offerOf(KIND.request, from, peer, 100 * step));
+  return peers.map((peer) => choiceOf(KIND.request, from, peer, 100 * step));
 }
 
 function walked(number: number): { steps: readonly WalkStep<Messages>[]; evaluations: number } {
   let evaluations = 0;
-  const events = NODES.flatMap((node) => [offerOf(KIND.ping, node, node), offerOf(KIND.rare, node, node)]);
+  const events = NODES.flatMap((node) => [choiceOf(KIND.ping, node, node), choiceOf(KIND.rare, node, node)]);
   const system: System<Messages> = {
     nodes: NODES.map(String),
-    moves: [],
+    instances: [],
     starts: [[]],
-    offers: (messages) => [...events, ...messages],
-    offersOf: (messages, move) => system.offers(messages).filter((offer) => offer.move === move),
-    budgetOf: (_, { move }) => (move.kind === KIND.ping ? 100 : 1),
-    steps(messages, offer) {
-      const to = [...messages.filter((one) => one !== offer), ...sentBy(offer.move, evaluations++)];
+    choices: (messages) => [...events, ...messages],
+    choicesOf: (messages, instance) =>
+      system.choices(messages).filter((choice) => choice.instance === instance),
+    budgetOf: (_, { instance }) => (instance.kind === KIND.ping ? 100 : 1),
+    steps(messages, choice) {
+      const to = [...messages.filter((one) => one !== choice), ...sentBy(choice.instance, evaluations++)];
       return [
-        { offer, outcome: 0, to, node: offer.move.to, isFault: false, spendsBudget: true, threw: false },
+        {
+          choice,
+          outcome: 0,
+          to,
+          node: choice.instance.to,
+          isFault: false,
+          spendsBudget: true,
+          threw: false,
+        },
       ];
     },
     check: () => "inside",
@@ -63,14 +72,14 @@ test("a walk depends only on its seed, and takes every step that it evaluates", 
 });
 
 test("most walks deliver an answer long after it was sent", () => {
-  const isOld = ({ offer }: WalkStep<Messages>, at: number) =>
-    offer.move.kind === KIND.answer && at - offer.content / 100 > 30;
+  const isOld = ({ choice }: WalkStep<Messages>, at: number) =>
+    choice.instance.kind === KIND.answer && at - choice.content / 100 > 30;
   expect(WALKS.filter(({ steps }) => steps.some(isOld)).length).toBeGreaterThan(50);
 });
 
 test("most walks, but not all, leave out a kind with a small budget", () => {
   const using = WALKS.filter(
-    ({ steps }) => steps.filter(({ offer }) => offer.move.kind === KIND.rare).length > 2,
+    ({ steps }) => steps.filter(({ choice }) => choice.instance.kind === KIND.rare).length > 2,
   );
   expect(using.length).toBeGreaterThan(3);
   expect(using.length).toBeLessThan(30);
@@ -79,7 +88,7 @@ test("most walks, but not all, leave out a kind with a small budget", () => {
 test("an outage cuts off the given node with at most half of the nodes", () => {
   const sizes = WALKS.map((_, number) => {
     const { hold } = drawOutage(new Random(1, number), 3, 5).at(-1)!;
-    return [0, 1, 2, 3, 4].filter((peer) => !hold(offerOf(KIND.request, 3, peer))).length;
+    return [0, 1, 2, 3, 4].filter((peer) => !hold(choiceOf(KIND.request, 3, peer))).length;
   });
   expect(new Set(sizes)).toEqual(new Set([1, 2]));
 });

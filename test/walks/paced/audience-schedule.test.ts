@@ -26,7 +26,7 @@ test("a first step is mostly heard by a bare majority, and a second often by no 
     const empty = { start: 0, steps: [], failure: null };
     const { steps } = walk(system, new AudienceSchedule(new Random(1, seed)), empty, 12);
     const [, first, second] = steps
-      .map(({ offer }) => offer.move.words[0][0])
+      .map(({ choice }) => choice.instance.words[0][0])
       .join("")
       .split("S");
     return { first: first.length, second: second.length };

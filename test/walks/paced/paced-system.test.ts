@@ -23,8 +23,8 @@ function beating() {
   const whole = new ModelSystem(model, reusedMemory(model), { properties: null, deadlock: false, known: [] });
   const paced = new PacedSystem(whole, { idleAwaits: "change", sendsMax: 1, isThrifty: false });
   let [state] = whole.starts;
-  const steps = () => paced.offers(state).flatMap((offer) => paced.steps(state, offer));
-  const nameOf = (step: ReturnType<typeof steps>[number]) => step.offer.move.words[0];
+  const steps = () => paced.choices(state).flatMap((choice) => paced.steps(state, choice));
+  const nameOf = (step: ReturnType<typeof steps>[number]) => step.choice.instance.words[0];
   return {
     enabled: () => [...new Set(steps().map(nameOf))],
     events: () => [

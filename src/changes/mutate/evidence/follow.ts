@@ -16,9 +16,9 @@ import { isWanted, type TakenSteps, type Wanted, type WitnessStep } from "./witn
 const PATHS_MAX = 200;
 
 export function stepsOfPath({ steps }: WalkTrace<Ids>): WitnessStep[] {
-  return steps.map(({ offer: { move, content } }) => ({
-    action: move.words[0],
-    words: move.words.slice(1),
+  return steps.map(({ choice: { instance, content } }) => ({
+    action: instance.words[0],
+    words: instance.words.slice(1),
     content,
   }));
 }
@@ -42,9 +42,9 @@ export function follow(system: ModelSystem, wanted: Wanted, steps: readonly Witn
     const failure = failures.find((one) => isWanted(wanted, one)) ?? null;
     if (failure !== null || at === steps.length) return { failure, isWhole, hash };
     const step = steps[at];
-    const moves = movesFor(system, step, named);
+    const instances = instancesFor(system, step, named);
     const open = paths.filter((path) => path.failure === null);
-    const next = open.flatMap((path) => continuations(system, path, moves, step));
+    const next = open.flatMap((path) => continuations(system, path, instances, step));
     isWhole &&= next.length > 0;
     const distinct = firstByKey(next, (path) => `${path.failure} ${lastState(system, path).join()}`);
     paths = next.length === 0 ? open : distinct.slice(0, PATHS_MAX);
@@ -61,13 +61,13 @@ function withEndChecked(system: ModelSystem, path: WalkTrace<Ids>): WalkTrace<Id
 }
 
 /** If the step's action is gone, any action that the witness does not name may be the same under another name. */
-function movesFor(
-  { moves, nodes }: ModelSystem,
+function instancesFor(
+  { instances, nodes }: ModelSystem,
   step: WitnessStep,
   named: ReadonlySet<string>,
 ): ActionInstance[] {
-  const own = moves.filter(({ words }) => words[0] === step.action);
-  const candidates = own.length > 0 ? own : moves.filter(({ words }) => !named.has(words[0]));
+  const own = instances.filter(({ words }) => words[0] === step.action);
+  const candidates = own.length > 0 ? own : instances.filter(({ words }) => !named.has(words[0]));
   const exact = candidates.filter(({ words }) => words.slice(1).join() === step.words.join());
   const idsIn = (words: readonly string[]): string[] => words.filter((word) => nodes.includes(word));
   const wanted = idsIn(step.words);
@@ -79,15 +79,15 @@ function movesFor(
 function continuations(
   system: ModelSystem,
   path: WalkTrace<Ids>,
-  moves: readonly ActionInstance[],
+  instances: readonly ActionInstance[],
   { content }: WitnessStep,
 ): WalkTrace<Ids>[] {
   const state = lastState(system, path);
   system.makeRoom();
-  const offers = moves.flatMap((move) => system.offersOf(state, move));
-  const same = offers.filter((offer) => offer.content === content);
-  return (same.length > 0 ? same : offers)
-    .flatMap((offer) => system.steps(state, offer))
+  const choices = instances.flatMap((instance) => system.choicesOf(state, instance));
+  const same = choices.filter((choice) => choice.content === content);
+  return (same.length > 0 ? same : choices)
+    .flatMap((choice) => system.steps(state, choice))
     .flatMap((step) => {
       const checked = system.check(state, step);
       if (checked === "outside") return [];

@@ -121,7 +121,7 @@ export function failureOf(
   if (failure === null) return null;
   if (last?.threw !== true) return { kind: failure === DEADLOCK ? "deadlock" : "property", name: failure };
   const { transitions, values } = system.engine;
-  const instance = transitions.instances[last.offer.move.ordinal];
+  const instance = transitions.instances[last.choice.instance.ordinal];
   const read = readerOf(values.all(steps.at(-2)?.to ?? system.starts[start]));
   const isAssertion = messagesFor(instance, read).some(
     (message) => evaluateAction(instance, message, read).error instanceof AssertionFailure,

@@ -30,7 +30,7 @@ export function* coveringPaths(
     if (targets.noteState(system, visit.state)) yield pathTo(visit);
     if (targets.areCovered || system.walked.engine.parts.fill > FILL_WHILE_SHRINKING) return;
     if (visit.depth === depthMax || seen.size >= STATES_MAX) continue;
-    for (const step of system.offers(visit.state).flatMap((offer) => system.steps(visit.state, offer))) {
+    for (const step of system.choices(visit.state).flatMap((choice) => system.steps(visit.state, choice))) {
       const checked = system.check(visit.state, step);
       if (checked === "outside") continue;
       const next = {

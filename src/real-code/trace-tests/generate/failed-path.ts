@@ -9,7 +9,7 @@ export function failedPathError({ model, run, paths }: TestedModel, path: WalkTr
   const texts = path.steps.flatMap((step, at) => {
     const from = path.steps[at - 1]?.to ?? system.starts[path.start];
     if (step.to !== from) return events.eventOf(system, from, step).text;
-    return at === path.steps.length - 1 ? step.offer.move.words[0] : [];
+    return at === path.steps.length - 1 ? step.choice.instance.words[0] : [];
   });
   const property = model.properties.find(({ name }) => name === path.failure);
   const code =

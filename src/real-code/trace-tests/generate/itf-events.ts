@@ -45,9 +45,9 @@ export class ItfEvents {
     return event;
   }
 
-  #disabledEvent(system: TestedSystem, { offer, isFault }: WalkStep<Ids>): ItfEvent {
-    const instance = system.instanceOf(offer);
-    const attempted = attemptedStep(instance, system.messageOf(offer) ?? instance.bound);
+  #disabledEvent(system: TestedSystem, { choice, isFault }: WalkStep<Ids>): ItfEvent {
+    const instance = system.instanceOf(choice);
+    const attempted = attemptedStep(instance, system.messageOf(choice) ?? instance.bound);
     const received = attempted.received.map(({ message }) => message);
     return { ...this.#described(attempted, { ...WITHOUT_MESSAGES, received }), isFault, isDisabled: true };
   }

@@ -95,14 +95,14 @@ export class OutcomeWalks {
     return { path, kinds };
   }
 
-  /** The last step has hardly changed the offers of other nodes, so this skips them. */
+  /** The last step has hardly changed the choices of other nodes, so this skips them. */
   #newStep(system: TestedSystem, state: Ids, lastActor: number, random: Random): WalkStep<Ids> | null {
-    const offers = system.offers(state).filter((offer) => concerns(offer, lastActor));
+    const choices = system.choices(state).filter((choice) => concerns(choice, lastActor));
     const isWanted = (step: WalkStep<Ids>): boolean =>
       hasFailed(step) ||
       (this.#outcomes.isNew(system, state, step) && system.check(state, step) !== "outside");
-    for (const offer of random.shuffled(offers)) {
-      const step = offer.move.role === "fault" ? undefined : system.steps(state, offer).find(isWanted);
+    for (const choice of random.shuffled(choices)) {
+      const step = choice.instance.role === "fault" ? undefined : system.steps(state, choice).find(isWanted);
       if (step !== undefined) return step;
     }
     return null;
@@ -131,13 +131,14 @@ function stateAt(system: TestedSystem, { start, steps }: WalkTrace<Ids>, at: num
 }
 
 /** Returns a random schedule that avoids one step. */
-function delaying({ move, content }: PlannedStep, random: Random): Schedule {
+function delaying({ instance, content }: PlannedStep, random: Random): Schedule {
   const schedule = random.chance(UNIFORM_SHARE) ? new UniformSchedule(random) : drawSchedule(random);
   return {
     next(system, state) {
       for (let count = 1; ; count++) {
         const step = schedule.next(system, state);
-        const isDelayed = step?.offer.move.ordinal === move.ordinal && step.offer.content === content;
+        const isDelayed =
+          step?.choice.instance.ordinal === instance.ordinal && step.choice.content === content;
         if (!isDelayed || count === DRAWS_MAX) return step;
       }
     },

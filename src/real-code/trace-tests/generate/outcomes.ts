@@ -61,7 +61,7 @@ export class OutcomeCoverage {
   /** The code cannot refuse a fault, so a fault covers nothing. */
   #uncovered(system: TestedSystem, from: Ids, step: WalkStep<Ids>): StepFacts | null {
     if (step.isFault) return null;
-    const key = avalanche(keyOf(system, from, step.offer) + step.outcome);
+    const key = avalanche(keyOf(system, from, step.choice) + step.outcome);
     if (this.#known.has(key)) return null;
     const found = this.#reader.factsOf(system, from, step);
     if (pairsOf(found).some((pair) => !this.#covered.has(pair))) return found;
@@ -79,10 +79,10 @@ function pairsOf({ kind, facts }: StepFacts): number[] {
   return pairs;
 }
 
-function keyOf(system: TestedSystem, state: Ids, offer: Choice): number {
+function keyOf(system: TestedSystem, state: Ids, choice: Choice): number {
   const { parts } = system.walked.engine;
-  let key = avalanche(avalanche(offer.move.ordinal + 1) + offer.content);
-  for (const slot of system.variablesRead(state, offer))
+  let key = avalanche(avalanche(choice.instance.ordinal + 1) + choice.content);
+  for (const slot of system.variablesRead(state, choice))
     key = avalanche(key + parts.hashOfPart(slot, state[slot]));
   return key;
 }

@@ -34,7 +34,7 @@ export class StepReader {
     const event = this.#events.eventOf(system, from, step);
     const parties = partiesOf(event, system.nodes);
     const given = new GuardFacts("", event.received.at(0) ?? event.arguments, parties);
-    const read = system.variablesRead(from, step.offer).flatMap((slot) => {
+    const read = system.variablesRead(from, step.choice).flatMap((slot) => {
       const variable = variableAt(system, slot);
       const owners = variable.ownerIds(slot).map((id) => roleOf(nameOfId(id), parties));
       const facts = new GuardFacts(`${variable.name}[${owners}]`, this.#valueAt(system, from, slot), parties);

@@ -18,9 +18,9 @@ export function successorOf(
   from: Ids,
   step: WalkStep<Ids>,
 ): Successor {
-  const instance = system.instanceOf(step.offer);
+  const instance = system.instanceOf(step.choice);
   const after = valuesOf(system, step.to);
-  const { successors } = stepper.expandBy(instance, system.messageOf(step.offer), valuesOf(system, from));
+  const { successors } = stepper.expandBy(instance, system.messageOf(step.choice), valuesOf(system, from));
   const fitting = successors.filter(({ parts }) =>
     parts.every((part, slot) => stepper.isEqual(part, after[slot])),
   );
@@ -29,7 +29,7 @@ export function successorOf(
       `action ${instance.action.name} gave different successors for the same state; actions must not read time, Math.random or module variables`,
     );
   // Several arguments may lead to one state. Each of them then has a step of its own.
-  const rivals = fitting.length === 1 ? [] : system.steps(from, step.offer).slice(0, step.outcome);
+  const rivals = fitting.length === 1 ? [] : system.steps(from, step.choice).slice(0, step.outcome);
   const rank = rivals.filter(({ to }) => to.every((id, slot) => id === step.to[slot])).length;
   return fitting[Math.min(rank, fitting.length - 1)];
 }

@@ -35,7 +35,7 @@ export class Targets {
   }
 
   noteAction(step: WalkStep<Ids>): boolean {
-    return (isDisabled(step) ? this.#guards : this.#actions).delete(step.offer.move.words[0]);
+    return (isDisabled(step) ? this.#guards : this.#actions).delete(step.choice.instance.words[0]);
   }
 
   noteState(system: TestedSystem, state: Ids): boolean {

@@ -30,9 +30,9 @@ function withIdleSteps(system: TestedSystem, path: WalkTrace<Ids>, random: Rando
   const share = random.pick(IDLE_SHARES);
   const idleSteps = (state: Ids, lastActor: number): WalkStep<Ids>[] =>
     system
-      .offers(state)
-      .filter((offer) => random.chance(concerns(offer, lastActor) ? share : share * PART_OF_OTHERS))
-      .flatMap((offer) => system.steps(state, offer))
+      .choices(state)
+      .filter((choice) => random.chance(concerns(choice, lastActor) ? share : share * PART_OF_OTHERS))
+      .flatMap((choice) => system.steps(state, choice))
       .filter((step) => step.to === state);
   const steps: WalkStep<Ids>[] = [];
   const first = system.starts[path.start];
@@ -48,8 +48,8 @@ function withIdleSteps(system: TestedSystem, path: WalkTrace<Ids>, random: Rando
   return { ...path, steps };
 }
 
-/** Whether an offer is of the last actor, or delivers one of its messages. */
-export function concerns({ move }: Choice, lastActor: number): boolean {
-  const actor = actorOf(move);
-  return lastActor === NO_NODE || actor === NO_NODE || actor === lastActor || move.from === lastActor;
+/** Whether a choice is of the last actor, or delivers one of its messages. */
+export function concerns({ instance }: Choice, lastActor: number): boolean {
+  const actor = actorOf(instance);
+  return lastActor === NO_NODE || actor === NO_NODE || actor === lastActor || instance.from === lastActor;
 }

@@ -3,7 +3,7 @@
  * are stuttering steps, such as the second delivery of a vote, and disabled steps: those of `tryDisabled`, and the restart
  * of a node that has only persistent data. Without that restart, code could keep such data in memory.
  *
- * The idle steps of an offer follow its other steps, so those keep their numbers.
+ * The idle steps of a choice follow its other steps, so those keep their numbers.
  */
 import { BEYOND } from "../../../engine/evaluation/decision-tree.ts";
 import { evaluateAction, look } from "../../../engine/evaluation/evaluate-spec.ts";
@@ -18,7 +18,7 @@ import type { ModelSystem } from "../../../walks/model-system.ts";
 import type { ActionInstance, Checked, Choice, System, WalkStep } from "../../../walks/system.ts";
 import type { WalkSettings } from "../transferred.ts";
 
-/** Returns the node that takes a move, as far as its arguments show. */
+/** Returns the node that takes an action instance, as far as its arguments show. */
 export function actorOf({ role, from, to }: ActionInstance): number {
   return role === "delivery" ? to : from;
 }
@@ -40,37 +40,37 @@ export class TestedSystem implements System<Ids> {
   /** The same model without the idle steps. */
   readonly walked: ModelSystem;
   readonly nodes: readonly string[];
-  readonly moves: readonly ActionInstance[];
+  readonly instances: readonly ActionInstance[];
   readonly starts: readonly Ids[];
   readonly #triedActions: WalkSettings["triedActions"];
 
   constructor(walked: ModelSystem, triedActions: WalkSettings["triedActions"]) {
     this.walked = walked;
     this.nodes = walked.nodes;
-    this.moves = walked.moves;
+    this.instances = walked.instances;
     this.starts = walked.starts;
     this.#triedActions = triedActions;
   }
 
-  offersOf(state: Ids, move: ActionInstance): readonly Choice[] {
-    return this.walked.offersOf(state, move);
+  choicesOf(state: Ids, instance: ActionInstance): readonly Choice[] {
+    return this.walked.choicesOf(state, instance);
   }
 
-  offers(state: Ids): Choice[] {
-    return this.walked.offers(state);
+  choices(state: Ids): Choice[] {
+    return this.walked.choices(state);
   }
 
-  steps(state: Ids, offer: Choice): readonly WalkStep<Ids>[] {
-    const steps = [...this.walked.steps(state, offer)];
+  steps(state: Ids, choice: Choice): readonly WalkStep<Ids>[] {
+    const steps = [...this.walked.steps(state, choice)];
     // A step that stays in its state has failed. `check` reports it.
     if (steps.at(-1)?.to === state) return steps;
-    const idle = { offer, to: state, node: actorOf(offer.move), spendsBudget: false, threw: false };
-    const { outcomes } = this.walked.evaluations.of(state, offer.move, offer.message);
-    if (outcomes.length === 0 && this.#isTried(state, offer)) {
+    const idle = { choice, to: state, node: actorOf(choice.instance), spendsBudget: false, threw: false };
+    const { outcomes } = this.walked.evaluations.of(state, choice.instance, choice.message);
+    if (outcomes.length === 0 && this.#isTried(state, choice)) {
       const disabled: DisabledStep = {
         ...idle,
         outcome: 0,
-        isFault: offer.move.role === "fault",
+        isFault: choice.instance.role === "fault",
         isDisabled: true,
       };
       return [disabled];
@@ -93,49 +93,51 @@ export class TestedSystem implements System<Ids> {
     return null;
   }
 
-  instanceOf({ move }: Choice): Instance {
-    return this.walked.engine.transitions.instances[move.ordinal];
+  instanceOf({ instance }: Choice): Instance {
+    return this.walked.engine.transitions.instances[instance.ordinal];
   }
 
-  /** Returns the message of an offer, or null. */
-  messageOf(offer: Choice): unknown {
+  /** Returns the message of a choice, or null. */
+  messageOf(choice: Choice): unknown {
     const { parts } = this.walked.engine;
-    return offer.message < 0 ? null : parts.message(parts.kindAt[this.instanceOf(offer).slot], offer.message);
+    return choice.message < 0
+      ? null
+      : parts.message(parts.kindAt[this.instanceOf(choice).slot], choice.message);
   }
 
-  /** Returns the slots that an offer reads in a state, apart from networks and budgets. */
-  variablesRead(state: Ids, offer: Choice): number[] {
+  /** Returns the slots that a choice reads in a state, apart from networks and budgets. */
+  variablesRead(state: Ids, choice: Choice): number[] {
     const { transitions, parts, model } = this.walked.engine;
-    return this.#evaluated(state, offer).slots.filter(
+    return this.#evaluated(state, choice).slots.filter(
       (slot) => transitions.isBudget[slot] !== 1 && model.variables[parts.kindAt[slot]].network === null,
     );
   }
 
-  /** The offer must be disabled. The user's code knows no bound, budget or outage, so these must not be the reason. */
-  #isTried(state: Ids, offer: Choice): boolean {
+  /** The choice must be disabled. The user's code knows no bound, budget or outage, so these must not be the reason. */
+  #isTried(state: Ids, choice: Choice): boolean {
     if (this.#triedActions === null) return false;
-    const instance = this.instanceOf(offer);
+    const instance = this.instanceOf(choice);
     const { name, fault, isStandardFault, isHindered } = instance.action;
     const partAt = (): PartAt => this.walked.engine.values.whole(state);
     if (isStandardFault === true && isRestart(fault))
       return restartsBlindly.during(true, () => evaluateAction(instance, null, partAt()).outcomes.length > 0);
-    if (!this.#triedActions.includes(name) || this.#mayBeLimited(state, offer)) return false;
-    const argument = this.messageOf(offer) ?? instance.bound;
+    if (!this.#triedActions.includes(name) || this.#mayBeLimited(state, choice)) return false;
+    const argument = this.messageOf(choice) ?? instance.bound;
     return isHindered === undefined || !look(partAt(), (s) => isHindered(s, argument));
   }
 
   /** Whether the evaluation has hit a bound, or has read a budget that is used up. */
-  #mayBeLimited(state: Ids, offer: Choice): boolean {
+  #mayBeLimited(state: Ids, choice: Choice): boolean {
     const { transitions, parts } = this.walked.engine;
-    const { slots, hasHitBound } = this.#evaluated(state, offer);
+    const { slots, hasHitBound } = this.#evaluated(state, choice);
     const isUsedUp = (slot: number): boolean =>
       transitions.isBudget[slot] === 1 && parts.value(parts.kindAt[slot], state[slot]) === 0;
     return hasHitBound || slots.some(isUsedUp);
   }
 
-  #evaluated(state: Ids, offer: Choice): { slots: number[]; hasHitBound: boolean } {
+  #evaluated(state: Ids, choice: Choice): { slots: number[]; hasHitBound: boolean } {
     const { transitions } = this.walked.engine;
-    const row = transitions.evaluate(this.instanceOf(offer), offer.message, state);
+    const row = transitions.evaluate(this.instanceOf(choice), choice.message, state);
     const { rows } = transitions.trees;
     const slots: number[] = [];
     for (let at = 0; at < rows[row + ROW.readCount]; at++) {

@@ -55,10 +55,10 @@ export class Detours {
 
   *#stepsFrom(state: Ids): Generator<WalkStep<Ids>> {
     const { system } = this.#real;
-    for (const offer of system.offers(state)) {
+    for (const choice of system.choices(state)) {
       this.#work.add(COST.realStep);
       system.makeRoom();
-      yield* system.steps(state, offer);
+      yield* system.steps(state, choice);
     }
   }
 

@@ -14,14 +14,14 @@ export function randomStep(
   random: Random,
   isAllowed: (step: WalkStep<Ids>) => boolean,
 ): WalkStep<Ids> | null {
-  const offers = system.offers(state);
+  const choices = system.choices(state);
   let passedOver: WalkStep<Ids> | null = null;
   system.makeRoom();
-  while (offers.length > 0) {
-    const at = random.below(offers.length);
-    const steps = system.steps(state, offers[at]).filter(isAllowed);
-    offers[at] = offers.at(-1)!;
-    offers.pop();
+  while (choices.length > 0) {
+    const at = random.below(choices.length);
+    const steps = system.steps(state, choices[at]).filter(isAllowed);
+    choices[at] = choices.at(-1)!;
+    choices.pop();
     if (steps.length === 0) continue;
     const step = random.pick(steps);
     if (random.chance(chanceOf(step))) return step;
@@ -30,8 +30,8 @@ export function randomStep(
   return passedOver;
 }
 
-function chanceOf({ effect, offer, isFault }: WalkStep<Ids>): number {
+function chanceOf({ effect, choice, isFault }: WalkStep<Ids>): number {
   if (effect === undefined) return 1;
   if (isFault || effect.passesBound) return CHANCE.disruption;
-  return offer.message < 0 && effect.variables.length === 0 ? CHANCE.sending : 1;
+  return choice.message < 0 && effect.variables.length === 0 ? CHANCE.sending : 1;
 }

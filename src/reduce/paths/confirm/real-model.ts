@@ -15,10 +15,10 @@ import type { Message } from "../local/calls.ts";
 import type { Question } from "../questions.ts";
 
 /** The steps of a path from its initial state, in a form that means the same in every worker. */
-export type Route = readonly (readonly [move: number, messageHash: number, outcome: number])[];
+export type Route = readonly (readonly [instance: number, messageHash: number, outcome: number])[];
 
 export function routeOf(steps: readonly WalkStep<Ids>[]): Route {
-  return steps.map(({ offer, outcome }) => [offer.move.ordinal, offer.content, outcome]);
+  return steps.map(({ choice, outcome }) => [choice.instance.ordinal, choice.content, outcome]);
 }
 
 /** Takes the steps of a route, up to its first failure. */
@@ -26,9 +26,11 @@ export function pathOf(system: ModelSystem, start: number, route: Route): WalkTr
   const steps: WalkStep<Ids>[] = [];
   let state = system.starts[start];
   let failure = system.startFailures[start];
-  for (const [move, messageHash, outcome] of route) {
-    const offer = system.offersOf(state, system.moves[move]).find(({ content }) => content === messageHash);
-    const step = offer && system.steps(state, offer)[outcome];
+  for (const [instance, messageHash, outcome] of route) {
+    const choice = system
+      .choicesOf(state, system.instances[instance])
+      .find(({ content }) => content === messageHash);
+    const step = choice && system.steps(state, choice)[outcome];
     if (failure !== null || step === undefined) break;
     const checked = system.check(state, step);
     failure = typeof checked === "object" ? checked.failure : null;
@@ -82,8 +84,8 @@ export class RealModel {
   }
 
   /** Whether a step loses or duplicates a message. The graphs have no such steps. */
-  isTransport({ offer }: WalkStep<Ids>): boolean {
-    return this.system.engine.model.actions[offer.move.kind].transport !== null;
+  isTransport({ choice }: WalkStep<Ids>): boolean {
+    return this.system.engine.model.actions[choice.instance.kind].transport !== null;
   }
 
   /** Returns the index of the budget that a step spends, unless a network spends it; else -1. */
@@ -91,10 +93,10 @@ export class RealModel {
     return this.isTransport(step) ? -1 : layout.budgetSlots.findIndex((slot) => from[slot] !== step.to[slot]);
   }
 
-  /** Whether the evaluation of an offer reads a slot. */
-  reads(state: Ids, { move, message }: Choice, slot: number): boolean {
+  /** Whether the evaluation of a choice reads a slot. */
+  reads(state: Ids, { instance, message }: Choice, slot: number): boolean {
     const { transitions } = this.system.engine;
-    const row = transitions.evaluate(transitions.instances[move.ordinal], message, state);
+    const row = transitions.evaluate(transitions.instances[instance.ordinal], message, state);
     const { rows } = transitions.trees;
     const reads = rows.subarray(row + ROW.reads, row + ROW.reads + rows[row + ROW.readCount]);
     return reads.some((read) => (read & (BEYOND - 1)) % state.length === slot);
@@ -112,12 +114,12 @@ export class RealModel {
     const { checks } = system.engine;
     system.makeRoom();
     if ("check" in question) return checks.some(checks.all[question.check.ordinal], state) === true;
-    const isPossible = ({ move, message }: Choice): boolean =>
+    const isPossible = ({ instance, message }: Choice): boolean =>
       system.evaluations
-        .of(state, move, message)
+        .of(state, instance, message)
         .outcomes.some((one) => system.apply(state, one, this.#scratch));
-    return system.moves.some(
-      (move) => move.kind === question.action && system.offersOf(state, move).some(isPossible),
+    return system.instances.some(
+      (instance) => instance.kind === question.action && system.choicesOf(state, instance).some(isPossible),
     );
   }
 }

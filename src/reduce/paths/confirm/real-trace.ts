@@ -109,10 +109,10 @@ export class RealTrace {
 
   *#successors(from: State): Generator<State> {
     const { system } = this.#real;
-    for (const offer of system.offers(from.ids)) {
+    for (const choice of system.choices(from.ids)) {
       this.#work.add(COST.realStep);
       system.makeRoom();
-      for (const step of system.steps(from.ids, offer)) {
+      for (const step of system.steps(from.ids, choice)) {
         const done = step.threw ? from.done : this.#doneAfter(from, step);
         if (done === null) continue;
         const key = `${done};${this.#keyOfLinks(step.to)}`;
@@ -126,7 +126,7 @@ export class RealTrace {
   /** Returns null if the step leaves the script, or does nothing for it. */
   #doneAfter({ ids, done }: State, step: WalkStep<Ids>): readonly number[] | null {
     const { abstraction } = this.#graph;
-    const actor = abstraction.subject.actors[step.offer.move.ordinal].index;
+    const actor = abstraction.subject.actors[step.choice.instance.ordinal].index;
     const budget = this.#real.budgetOf(abstraction, ids, step);
     let after = done;
     for (const { index, slots } of abstraction.layout.nodes.all) {
@@ -153,7 +153,7 @@ export class RealTrace {
         return true;
     const { model, parts } = system.engine;
     const isQueue = (slot: number): boolean => model.variables[parts.kindAt[slot]].role === "channel";
-    return system.isFifo(step.offer.move) || (this.#real.isTransport(step) && isQueue(writes.at(-2)!));
+    return system.isFifo(step.choice.instance) || (this.#real.isTransport(step) && isQueue(writes.at(-2)!));
   }
 
   #isNeeded(link: number, message: number): boolean {

@@ -95,7 +95,7 @@ export class RealSearch {
       if (isGoal(step.to)) return pathTo(reached, null);
       const made = stage.madeBy(from.state, step.to);
       // A step without a message may have sent a second copy.
-      if (made.length > 0 || step.offer.message < 0) stage.add(reached, made);
+      if (made.length > 0 || step.choice.message < 0) stage.add(reached, made);
     }
     return null;
   }
@@ -104,9 +104,9 @@ export class RealSearch {
   #stepsFrom(state: Ids): WalkStep<Ids>[] {
     const { system } = this.#quest;
     const outages = system.engine.model.outages?.actions ?? [];
-    return system.offers(state).flatMap((offer) => {
+    return system.choices(state).flatMap((choice) => {
       system.makeRoom();
-      return outages.includes(offer.move.kind) ? [] : system.steps(state, offer);
+      return outages.includes(choice.instance.kind) ? [] : system.steps(state, choice);
     });
   }
 }

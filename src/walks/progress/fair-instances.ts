@@ -10,13 +10,13 @@ import type { ActionInstance, Choice, WalkStep } from "../system.ts";
 import { BROKEN, beyondBounds } from "./beyond-bounds.ts";
 import { isSameState } from "./goals.ts";
 
-/** The share of the moves of other nodes that `unfairStep` considers. */
+/** The share of the action instances of other nodes that `unfairStep` considers. */
 const OTHER_NODES_SHARE = 0.3;
 
-export class FairMoves {
+export class FairInstances {
   readonly system: ModelSystem;
   readonly all: readonly ActionInstance[];
-  /** The kinds of move that are strongly fair. */
+  /** The kinds of action instance that are strongly fair. */
   readonly strong: ReadonlySet<number>;
   readonly #kinds: ReadonlySet<number>;
 
@@ -27,58 +27,60 @@ export class FairMoves {
     this.#kinds = new Set(fair.map(({ ordinal }) => ordinal));
     const strong = fairness.filter(({ strength }) => strength === "strong").flatMap(({ actions }) => actions);
     this.strong = new Set(fair.filter(({ name }) => strong.includes(name)).map(({ ordinal }) => ordinal));
-    this.all = system.moves.filter(({ kind }) => this.#kinds.has(kind));
+    this.all = system.instances.filter(({ kind }) => this.#kinds.has(kind));
   }
 
-  isFair({ offer, isFault }: WalkStep<Ids>): boolean {
-    return !isFault && this.#kinds.has(offer.move.kind);
+  isFair({ choice, isFault }: WalkStep<Ids>): boolean {
+    return !isFault && this.#kinds.has(choice.instance.kind);
   }
 
   isInside(ids: Ids): boolean {
     return isInside(this.system.engine.checks, ids);
   }
 
-  offers(ids: Ids): Choice[] {
-    return this.system.offers(ids).filter(({ move }) => this.#kinds.has(move.kind));
+  choices(ids: Ids): Choice[] {
+    return this.system.choices(ids).filter(({ instance }) => this.#kinds.has(instance.kind));
   }
 
-  /** Returns the steps of a fair offer that change the state or throw, and that no bound or budget blocks. */
-  steps(ids: Ids, offer: Choice): WalkStep<Ids>[] {
+  /** Returns the steps of a fair choice that change the state or throw, and that no bound or budget blocks. */
+  steps(ids: Ids, choice: Choice): WalkStep<Ids>[] {
     return this.system
-      .steps(ids, offer)
+      .steps(ids, choice)
       .filter(({ to, isFault, threw }) => threw || (!isFault && to !== ids));
   }
 
   /** Draws a step of an action that is not fair. It prefers the steps in which `node` takes part. */
   unfairStep(ids: Ids, node: number, random: Random): WalkStep<Ids> | null {
-    const unfair = this.system.offers(ids).filter(({ move }) => !this.#kinds.has(move.kind));
-    const near = unfair.filter(({ move }) => move.from === node || random.chance(OTHER_NODES_SHARE));
-    for (const offer of random.shuffled(near)) {
-      const steps = this.system.steps(ids, offer).filter(({ to }) => to !== ids && this.isInside(to));
+    const unfair = this.system.choices(ids).filter(({ instance }) => !this.#kinds.has(instance.kind));
+    const near = unfair.filter(({ instance }) => instance.from === node || random.chance(OTHER_NODES_SHARE));
+    for (const choice of random.shuffled(near)) {
+      const steps = this.system.steps(ids, choice).filter(({ to }) => to !== ids && this.isInside(to));
       if (steps.length > 0) return random.pick(steps);
     }
     return null;
   }
 
   /**
-   * Returns the steps of a fair offer if budgets may fall below 0, and bounds are about `factor` times as large.
+   * Returns the steps of a fair choice if budgets may fall below 0, and bounds are about `factor` times as large.
    * Returns null if the action then fails, or still reaches a bound.
    */
-  liftedSteps(ids: Ids, offer: Choice, factor: number): WalkStep<Ids>[] | null {
+  liftedSteps(ids: Ids, choice: Choice, factor: number): WalkStep<Ids>[] | null {
     const { transitions, model } = this.system.engine;
-    const instance = transitions.instances[offer.move.ordinal];
-    const row = transitions.evaluate(instance, offer.message, ids);
+    const instance = transitions.instances[choice.instance.ordinal];
+    const row = transitions.evaluate(instance, choice.message, ids);
     const { rows } = transitions.trees;
     if (rows[row + ROW.outcomes] === 0 && rows[row + ROW.boundsHit] === 0) return [];
     // This evaluation is not memoized, so the raised limits cannot leak into other steps.
     const lifted = beyondBounds(this.system.engine, () =>
-      withRaised(model.bounds, factor, () => transitions.observe(instance, offer.message, ids)),
+      withRaised(model.bounds, factor, () => transitions.observe(instance, choice.message, ids)),
     );
     if (lifted === BROKEN || lifted.error !== null || lifted.boundsHit !== 0) return null;
     return lifted.outcomes.flatMap((one, outcome) => {
       const to = one.fault === null ? this.#overspent(ids, one) : null;
       if (to === null || isSameState(ids, to)) return [];
-      return [{ offer, outcome, to, node: offer.move.to, isFault: false, spendsBudget: false, threw: false }];
+      return [
+        { choice, outcome, to, node: choice.instance.to, isFault: false, spendsBudget: false, threw: false },
+      ];
     });
   }
 
