@@ -1,7 +1,16 @@
 /**
- * The schedules of walks expect a system that becomes quiet unless a step spends a budget. A spec that follows a paper is
- * different: it limits its terms with `m.bound`, its leader sends heartbeats at any time, and its free steps undo each other.
- * This view gives one walk the expected system. It only omits steps, so every path is real.
+ * Wraps a model for one walk, and delays or skips the steps that would fill the walk without progress.
+ *
+ * The schedules expect a system that comes to rest unless a step spends a budget. A spec that follows a paper does not: its
+ * leader can send a heartbeat at any time, and `m.bound` limits its timeouts instead of a budget. These rules make it rest:
+ *
+ * 1. A timeout that passes a bound counts as spending a budget, so the schedules take it less often.
+ * 2. A heartbeat, which is a step that only sends, is delayed until its sender changes or a budgeted step happens.
+ * 3. A no-op delivery, which only removes its message, is delayed. The message may have an effect after its receiver changes.
+ * 4. A step whose messages would all be no-ops is skipped, and an action that undoes earlier steps counts as spending a budget.
+ *
+ * A step is *budgeted* if it spends a budget, passes a bound or is a fault. `Pacing` varies rules 2 to 4 between walks.
+ * The wrapper adds no step, so each of its traces is a trace of the model.
  */
 import { changesVariable, isBudgeted } from "../evaluations.ts";
 import type { Ids } from "../model-steps.ts";
@@ -16,140 +25,153 @@ import {
 } from "../system.ts";
 
 export interface Pacing {
-  /** The step of its receiver for which a message without effect waits. With "nothing", the message is delivered. */
-  readonly idleAwaits: "nothing" | "change" | "event";
-  /** How often an action instance that only sends may be taken between two events. Its node must change each time. */
-  readonly sendsMax: number;
-  /** Whether the walk avoids futile steps, and treats a kind of step that undoes others as an event. */
-  readonly isThrifty: boolean;
+  /** Rule 2: how often one heartbeat may be sent between two budgeted steps. Its sender must change each time. */
+  readonly heartbeatsMax: number;
+  /** Rule 3: what the receiver must do before a no-op delivery is tried again. With "nothing", it is not delayed. */
+  readonly noOpWaitsFor: "nothing" | "change" | "budgeted-step";
+  /** Whether rule 4 applies. */
+  readonly avoidsWastedSteps: boolean;
 }
+
+/** By the key of a delayed choice: the node that it waits for, or NO_NODE if it waits for a budgeted step of any node. */
+type Delays = Map<number, number>;
 
 export class PacedSystem implements System<Ids> {
   readonly nodes: readonly string[];
   readonly instances: readonly ActionInstance[];
   readonly starts: readonly Ids[];
-  readonly #whole: ModelSystem;
-  readonly #pace: Pacing;
-  /** The choices that wait, each with the node whose next change, or next event, releases it. */
-  readonly #untilChange = new Map<number, number>();
-  readonly #untilEvent = new Map<number, number>();
-  /** By the ordinal of an action instance that only sends: its steps since the last event. */
-  readonly #sendCounts = new Map<number, number>();
-  /** The hashes of the values that steps have given to variables, and the local kinds that have only restored such values. */
-  readonly #values = new Set<number>();
-  readonly #undoing = new Set<number>();
+  readonly #unpaced: ModelSystem;
+  readonly #pacing: Pacing;
+  readonly #delayedUntilChange: Delays = new Map();
+  readonly #delayedUntilBudgetedStep: Delays = new Map();
+  /** By the ordinal of an action instance: its heartbeats since the last budgeted step. */
+  readonly #heartbeatCounts = new Map<number, number>();
+  /** The hashes of the values that the steps of this walk have written. */
+  readonly #writtenValues = new Set<number>();
+  /** The kinds of the local actions that have once written only such values, and so have undone an earlier step. */
+  readonly #undoingKinds = new Set<number>();
 
-  constructor(whole: ModelSystem, pace: Pacing) {
-    this.nodes = whole.nodes;
-    this.instances = whole.instances;
-    this.starts = whole.starts;
-    this.#whole = whole;
-    this.#pace = pace;
+  constructor(unpaced: ModelSystem, pacing: Pacing) {
+    this.nodes = unpaced.nodes;
+    this.instances = unpaced.instances;
+    this.starts = unpaced.starts;
+    this.#unpaced = unpaced;
+    this.#pacing = pacing;
   }
 
   choicesOf(state: Ids, instance: ActionInstance): readonly Choice[] {
-    return this.#whole.choicesOf(state, instance).filter((choice) => !this.#waits(choice));
+    return this.#unpaced.choicesOf(state, instance).filter((choice) => !this.#isDelayed(choice));
   }
 
   choices(state: Ids): Choice[] {
-    return this.#whole.choices(state).filter((choice) => !this.#waits(choice));
+    return this.#unpaced.choices(state).filter((choice) => !this.#isDelayed(choice));
   }
 
   steps(state: Ids, choice: Choice): readonly WalkStep<Ids>[] {
-    const steps = this.#whole.steps(state, choice);
-    if (choice.instance.role === "delivery") return this.#deliveries(state, choice, steps);
+    const steps = this.#unpaced.steps(state, choice);
+    if (choice.instance.role === "delivery") return this.#delayNoOps(state, choice, steps);
     if (choice.instance.role === "fault" || steps.length === 0) return steps;
-    const isUndoing = this.#undoing.has(choice.instance.kind);
+    const isUndoing = this.#undoingKinds.has(choice.instance.kind);
     return steps
-      .filter((step) => !this.#pace.isThrifty || !this.#isFutile(state, step))
+      .filter((step) => !this.#pacing.avoidsWastedSteps || !this.#sendsOnlyNoOps(state, step))
       .map((step) => (isUndoing || step.effect?.passesBound ? { ...step, spendsBudget: true } : step));
   }
 
+  /** A walk checks each step that it takes, so this also updates the delays. */
   check(from: Ids, step: WalkStep<Ids>): Checked {
-    this.#note(from, step);
-    return this.#whole.check(from, step);
+    this.#recordStep(from, step);
+    return this.#unpaced.check(from, step);
   }
 
   checkEnd(state: Ids): string | null {
-    return this.#whole.checkEnd(state);
+    return this.#unpaced.checkEnd(state);
   }
 
-  #note(from: Ids, step: WalkStep<Ids>): void {
+  #recordStep(from: Ids, step: WalkStep<Ids>): void {
     const { choice, effect, node, to } = step;
     if (effect === undefined) return;
-    if (step.spendsBudget || isBudgeted(effect)) this.#noteEvent(node);
-    if (changesVariable(effect, from, to)) release(this.#untilChange, node);
-    else this.#noteSend(choice, node);
-    if (this.#pace.isThrifty) this.#noteValues(choice.instance, this.#whole.changedValues(from, to));
+    if (step.spendsBudget || isBudgeted(effect)) this.#recordBudgetedStep(node);
+    if (changesVariable(effect, from, to)) endDelays(this.#delayedUntilChange, node);
+    else this.#delayRepetition(choice, node);
+    if (this.#pacing.avoidsWastedSteps)
+      this.#recordWrites(choice.instance, this.#unpaced.changedValues(from, to));
   }
 
-  #waits(choice: Choice): boolean {
+  #isDelayed(choice: Choice): boolean {
     const key = keyOf(choice);
-    return this.#untilChange.has(key) || this.#untilEvent.has(key);
+    return this.#delayedUntilChange.has(key) || this.#delayedUntilBudgetedStep.has(key);
   }
 
-  #deliveries(state: Ids, choice: Choice, steps: readonly WalkStep<Ids>[]): readonly WalkStep<Ids>[] {
-    const { idleAwaits } = this.#pace;
-    // On a FIFO link, a step without effect makes way for the next message.
-    if (idleAwaits === "nothing" || this.#whole.isFifo(choice.instance)) return steps;
-    const useful = steps.filter((step) => !isIdle(state, step));
+  /** Returns the steps of a delivery that are not no-ops. If there are none, it delays the delivery. */
+  #delayNoOps(state: Ids, choice: Choice, steps: readonly WalkStep<Ids>[]): readonly WalkStep<Ids>[] {
+    const { noOpWaitsFor } = this.#pacing;
+    // On a FIFO link, a delayed message would block all later ones.
+    if (noOpWaitsFor === "nothing" || this.#unpaced.isFifo(choice.instance)) return steps;
+    const useful = steps.filter((step) => !isNoOp(state, step));
     if (useful.length > 0) return useful;
-    const waiting = idleAwaits === "event" && steps.length > 0 ? this.#untilEvent : this.#untilChange;
-    waiting.set(keyOf(choice), choice.instance.to);
+    const delays =
+      noOpWaitsFor === "budgeted-step" && steps.length > 0
+        ? this.#delayedUntilBudgetedStep
+        : this.#delayedUntilChange;
+    delays.set(keyOf(choice), choice.instance.to);
     return useful;
   }
 
-  #noteEvent(node: number): void {
-    release(this.#untilEvent, node);
-    for (const ordinal of this.#sendCounts.keys()) this.#untilChange.delete(ordinal);
-    this.#sendCounts.clear();
+  /** Ends the delays of the messages that wait for this node, and of all heartbeats. */
+  #recordBudgetedStep(node: number): void {
+    endDelays(this.#delayedUntilBudgetedStep, node);
+    for (const ordinal of this.#heartbeatCounts.keys()) this.#delayedUntilChange.delete(ordinal);
+    this.#heartbeatCounts.clear();
   }
 
-  /** Without this, heartbeats would fill the walk. A FIFO link may have the same message twice. */
-  #noteSend(choice: Choice, node: number): void {
+  /** Delays a choice whose step has changed no variable. A FIFO link is exempt, because it may hold a message twice. */
+  #delayRepetition(choice: Choice, node: number): void {
     const { ordinal, role } = choice.instance;
     if (role !== "local") {
-      if (!this.#whole.isFifo(choice.instance)) this.#untilChange.set(keyOf(choice), node);
+      if (!this.#unpaced.isFifo(choice.instance)) this.#delayedUntilChange.set(keyOf(choice), node);
       return;
     }
-    const count = (this.#sendCounts.get(ordinal) ?? 0) + 1;
-    this.#sendCounts.set(ordinal, count);
-    this.#untilChange.set(ordinal, count < this.#pace.sendsMax ? node : NO_NODE);
+    const count = (this.#heartbeatCounts.get(ordinal) ?? 0) + 1;
+    this.#heartbeatCounts.set(ordinal, count);
+    this.#delayedUntilChange.set(ordinal, count < this.#pacing.heartbeatsMax ? node : NO_NODE);
   }
 
-  #noteValues({ role, kind }: ActionInstance, values: readonly number[]): void {
-    if (role === "local" && values.length > 0 && values.every((value) => this.#values.has(value)))
-      this.#undoing.add(kind);
-    for (const value of values) this.#values.add(value);
+  #recordWrites({ role, kind }: ActionInstance, values: readonly number[]): void {
+    if (role === "local" && values.length > 0 && values.every((value) => this.#writtenValues.has(value)))
+      this.#undoingKinds.add(kind);
+    for (const value of values) this.#writtenValues.add(value);
   }
 
-  /** Whether a free step changes its node, and sends only messages that would now have no effect, like a call to a non-leader. */
-  #isFutile(from: Ids, { effect, to }: WalkStep<Ids>): boolean {
+  /**
+   * Whether a step changes its node, is not budgeted, and sends only messages whose delivery would now be a no-op.
+   * An example is a request to a node that is not the leader.
+   */
+  #sendsOnlyNoOps(from: Ids, { effect, to }: WalkStep<Ids>): boolean {
     if (effect === undefined || isBudgeted(effect) || effect.sends.length === 0) return false;
     if (!changesVariable(effect, from, to)) return false;
-    const answers: WalkStep<Ids>[] = [];
+    const deliveries: WalkStep<Ids>[] = [];
     for (let n = 0; n < effect.sends.length; n += 2) {
       const message = effect.sends[n + 1];
-      for (const instance of this.#whole.handlersOf(effect.sends[n], message)) {
-        const choice = this.#whole.choicesOf(to, instance).find((one) => one.message === message);
-        if (choice !== undefined && instance.role === "delivery")
-          answers.push(...this.#whole.steps(to, choice));
+      for (const handler of this.#unpaced.handlersOf(effect.sends[n], message)) {
+        const choice = this.#unpaced.choicesOf(to, handler).find((one) => one.message === message);
+        if (choice !== undefined && handler.role === "delivery")
+          deliveries.push(...this.#unpaced.steps(to, choice));
       }
     }
-    return answers.length > 0 && answers.every((answer) => isIdle(to, answer));
+    return deliveries.length > 0 && deliveries.every((delivery) => isNoOp(to, delivery));
   }
 }
 
 /** Whether a delivery only removes its message. */
-function isIdle(from: Ids, { effect, to }: WalkStep<Ids>): boolean {
+function isNoOp(from: Ids, { effect, to }: WalkStep<Ids>): boolean {
   return effect !== undefined && effect.sends.length === 0 && !changesVariable(effect, from, to);
 }
 
-function release(waiting: Map<number, number>, node: number): void {
-  for (const [key, owner] of waiting) if (owner === node) waiting.delete(key);
+function endDelays(delays: Delays, node: number): void {
+  for (const [key, awaited] of delays) if (awaited === node) delays.delete(key);
 }
 
-/** The key of a local choice is the ordinal of its action instance. */
+/** Returns a hash of a choice. Without a message, it is the ordinal of the action instance. */
 function keyOf({ instance, content }: Choice): number {
   return (content + instance.ordinal) | 0;
 }

@@ -1,4 +1,4 @@
-/** Takes one paced walk. Each walk draws its own pace and schedule, because no single setting suits all bugs. */
+/** Takes one random walk on a PacedSystem. Each walk draws its own pacing and schedule, because no single setting suits all bugs. */
 import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
 import type { Random } from "../random.ts";
@@ -10,10 +10,10 @@ import { type Schedule, walk } from "../walk.ts";
 import { AudienceSchedule } from "./audience-schedule.ts";
 import { PacedSystem, type Pacing } from "./paced-system.ts";
 
-/** The share of the walks with audiences, if the model has nodes. */
+/** The share of the walks that use the AudienceSchedule, if the model has several nodes. */
 const AUDIENCE_SHARE = 0.4;
 
-/** The share of the other walks in which rivals take turns, if the model has rivals. */
+/** The share of the other walks that use the TurnSchedule, if nodes can compete, as candidates do. */
 const TURNS_SHARE = 0.5;
 
 export function takePacedWalk(
@@ -25,9 +25,11 @@ export function takePacedWalk(
   const start = random.below(system.starts.length);
   const empty = { start, steps: [], failure: system.startFailures[start] };
   if (empty.failure !== null) return empty;
-  const paced = new PacedSystem(system, drawPace(random));
+  const paced = new PacedSystem(system, drawPacing(random));
   const schedule = drawPacedSchedule(paced, random);
-  const untilStopped: Schedule = { next: (view, state) => (mustStop() ? null : schedule.next(view, state)) };
+  const untilStopped: Schedule = {
+    next: (wrapped, state) => (mustStop() ? null : schedule.next(wrapped, state)),
+  };
   return walk(paced, untilStopped, empty, depthMax);
 }
 
@@ -38,10 +40,10 @@ function drawPacedSchedule(paced: PacedSystem, random: Random): Schedule {
     : drawSchedule(random);
 }
 
-function drawPace(random: Random): Pacing {
+function drawPacing(random: Random): Pacing {
   return {
-    idleAwaits: random.pick(["nothing", "change", "event"]),
-    sendsMax: random.pick([1, 1, 1, 2, 2, 3, Number.POSITIVE_INFINITY]),
-    isThrifty: random.chance(0.8),
+    noOpWaitsFor: random.pick(["nothing", "change", "budgeted-step"]),
+    heartbeatsMax: random.pick([1, 1, 1, 2, 2, 3, Number.POSITIVE_INFINITY]),
+    avoidsWastedSteps: random.chance(0.8),
   };
 }

@@ -1,4 +1,4 @@
-/** The view that makes a spec with bounds and heartbeats look like one that becomes quiet. */
+/** The wrapper that lets a spec with bounds and heartbeats come to rest. */
 import { expect, test } from "vitest";
 import { ModelSystem } from "../../../src/walks/model-system.ts";
 import { PacedSystem } from "../../../src/walks/paced/paced-system.ts";
@@ -20,14 +20,22 @@ function beating() {
     m.action("Beat", { i: [from] }, (s) => s.send(net, { from, to, term: s.get(term, from) }));
     m.receive("Hear", net, (s, beat) => s.set(term, to, beat.term));
   });
-  const whole = new ModelSystem(model, reusedMemory(model), { properties: null, deadlock: false, known: [] });
-  const paced = new PacedSystem(whole, { idleAwaits: "change", sendsMax: 1, isThrifty: false });
-  let [state] = whole.starts;
+  const unpaced = new ModelSystem(model, reusedMemory(model), {
+    properties: null,
+    deadlock: false,
+    known: [],
+  });
+  const paced = new PacedSystem(unpaced, {
+    noOpWaitsFor: "change",
+    heartbeatsMax: 1,
+    avoidsWastedSteps: false,
+  });
+  let [state] = unpaced.starts;
   const steps = () => paced.choices(state).flatMap((choice) => paced.steps(state, choice));
   const nameOf = (step: ReturnType<typeof steps>[number]) => step.choice.instance.words[0];
   return {
     enabled: () => [...new Set(steps().map(nameOf))],
-    events: () => [
+    budgeted: () => [
       ...new Set(
         steps()
           .filter(({ spendsBudget }) => spendsBudget)
@@ -42,11 +50,11 @@ function beating() {
   };
 }
 
-test("a step that passes a bound is an event", () => {
-  expect(beating().events()).toEqual(["Timeout"]);
+test("a step that passes a bound counts as spending a budget", () => {
+  expect(beating().budgeted()).toEqual(["Timeout"]);
 });
 
-test("a heartbeat waits for the next event, and a message without effect waits until its receiver changes", () => {
+test("a heartbeat waits for the next budgeted step, and a no-op delivery waits until its receiver changes", () => {
   const walk = beating();
   walk.take("Beat");
   expect(walk.enabled()).toEqual(["Timeout"]);
