@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * Makes the sidebar from the indexes of the manual: a group for each heading, and an item for each row of its table. An item shows
+ * Makes the sidebar from the indexes of the manual: a group for each table of pages, and an item for each of its rows. An item shows
  * the title of its page. The pages that only the site has get a group of their own.
  */
 import { readText } from "./links.js";
@@ -25,7 +25,8 @@ export function sidebarOf(root) {
  */
 function groupsOf(root, folder) {
   const [, ...sections] = readText(root, `${folder}/README.md`).split(/^## /m);
-  return sections.map((section) => {
+  const lists = sections.filter((section) => section.includes("| page |"));
+  return lists.map((section) => {
     const heading = section.slice(0, section.indexOf("\n"));
     const written = [...section.matchAll(/^\| \[.*?\]\((.*?)\)/gm)].map(([, to]) => `${folder}/${to}`);
     return { text: heading, items: written.map((page) => ({ text: titleOf(root, page), link: `/${page}` })) };

@@ -28,7 +28,7 @@ const pages = ["README.md", ...PAGES].map(pageOf);
 /** These have a test of their own. */
 const OTHERS = [
   "docs/language/REFERENCE.md",
-  "docs/language/SHORTCUTS.md",
+  "docs/reference/MODULES.md",
   "docs/guides/RECIPES.md",
   ...CHAPTERS,
 ];
@@ -106,9 +106,9 @@ test.each(LARGE_SAMPLES)("a page has the large sample %s", (words) => {
   expect(pages.some(({ text }) => text.includes(`$ npx dscheck ${words}\n`))).toBe(true);
 });
 
-test("the code in FROM-A-PAPER.md is from the paper's Raft", () => {
+test("the code in SPECS.md is from the paper's Raft", () => {
   const code = (text: string): string => text.replaceAll(/\/\/.*|\s/g, "");
-  const [, shown] = /```ts\n(.*?)```/s.exec(pageOf("docs/guides/FROM-A-PAPER.md").text)!;
+  const [, shown] = /```ts\n(.*?)```/s.exec(pageOf("docs/protocols/SPECS.md").text)!;
   expect(code(readFileSync(join(ROOT, "examples/paper/raft.ts"), "utf8"))).toContain(code(shown!));
 });
 
@@ -139,7 +139,7 @@ test("each message that ROUNDS.md explains is in the source", () => {
     name.endsWith(".ts"),
   );
   const source = files.map((name) => readFileSync(join(folder, name), "utf8")).join("\n");
-  const keys = pageOf("docs/commands/ROUNDS.md").text.match(/(?<=^\| )`[^|]+/gm)!;
+  const keys = pageOf("docs/reference/ROUNDS.md").text.match(/(?<=^\| )`[^|]+/gm)!;
   const messages = keys.flatMap((key) => [...key.matchAll(/(`+)(.+?)\1(?!`)/g)].map(([, , text]) => text!));
   // The source builds this one from the kind of the network.
   const lacking = messages.filter((text) => !source.replaceAll("\\`", "`").includes(text));

@@ -13,6 +13,4 @@ export const PAGES: readonly string[] = readdirSync(fileURLToPath(new URL("../..
   .sort();
 
 /** The pages of the tutorial, in their order. */
-export const CHAPTERS: readonly string[] = ["INVARIANT", "MESSAGES", "RESTART", "DESIGN"].map(
-  (name) => `docs/tutorial/${name}.md`,
-);
+export const CHAPTERS: readonly string[] = ["INVARIANT", "DESIGN"].map((name) => `docs/tutorial/${name}.md`);

@@ -1,5 +1,5 @@
 /**
- * REFERENCE.md, SHORTCUTS.md and RECIPES.md are complete and true: everything that a spec can use has an entry or a doc comment, signatures are
+ * REFERENCE.md, MODULES.md and RECIPES.md are complete and true: everything that a spec can use has an entry or a doc comment, signatures are
  * those of the built package, examples compile and are checked, and what commands print and how many states something costs is what
  * comes out. `npx vitest run test/docs/reference.slow.test.ts -u` writes them anew.
  */
@@ -19,12 +19,10 @@ import {
 
 const REFERENCE = join(ROOT, "docs/language/REFERENCE.md");
 const RECIPES = join(ROOT, "docs/guides/RECIPES.md");
-const SHORTCUTS = join(ROOT, "docs/language/SHORTCUTS.md");
-const [reference, shortcuts, recipes] = [REFERENCE, SHORTCUTS, RECIPES].map((file) =>
-  readFileSync(file, "utf8"),
-);
-/** The text on the API. The earlier sections of SHORTCUTS.md are about the packaged specs. */
-const text = `${reference}\n${shortcuts.slice(shortcuts.indexOf("## Declare your own shortcuts"))}`;
+const MODULES = join(ROOT, "docs/reference/MODULES.md");
+const [reference, modules, recipes] = [REFERENCE, MODULES, RECIPES].map((file) => readFileSync(file, "utf8"));
+/** The text on the API. */
+const text = `${reference}\n${modules}`;
 const project = new DocumentProject(`${text}\n${recipes}`);
 afterAll(() => project.remove());
 
@@ -100,7 +98,7 @@ for (const { file, parts } of examples)
 
 test.each([
   [REFERENCE, reference],
-  [SHORTCUTS, shortcuts],
+  [MODULES, modules],
   [RECIPES, recipes],
 ])(
   "signatures, outputs and counts in %s are those of this version",

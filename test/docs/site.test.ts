@@ -24,7 +24,7 @@ test("no document has a dead link, and the site and its sidebar have every page 
 
 test("the sidebar shows the titles of the pages", () => {
   expect(sidebarOf(ROOT)[0].items[0]).toEqual({
-    text: "1. An election and its invariant",
+    text: "1. An election, with messages and restarts",
     link: "/docs/tutorial/INVARIANT.md",
   });
 });

@@ -24,6 +24,15 @@ test("the commands print what the chapters show, and each chapter's files compil
   }
 });
 
+test("the tutorial needs only the plain command until its gate", () => {
+  const [beforeGate] = chapters
+    .map(({ text }) => text)
+    .join("\n")
+    .split("\n## Gate each change\n");
+  const commands = beforeGate!.match(/(?<=npx dscheck )(?!init ).*/g)!;
+  expect(commands.filter((words) => !/^\S+\.ts$/.test(words))).toEqual([]);
+});
+
 test.each(chapters)("$name ends with a bug and its repair", ({ text }) => {
   expect(text.match(/\b(?:VIOLATED|HOLDS)\b/g)?.slice(-2)).toEqual(["VIOLATED", "HOLDS"]);
 });

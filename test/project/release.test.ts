@@ -37,20 +37,22 @@ test("each of the changelog's two releases opens with at most five highlights, a
   const [, ...releases] = readFileSync(join(ROOT, "CHANGELOG.md"), "utf8").split(/^## /m);
   expect(releases).toHaveLength(2);
   for (const release of releases) {
-    const [, title, highlights, next] = release.split("\n\n");
+    const [, title, highlights] = release.split("\n\n");
     expect(title).toBe("Highlights:");
     expect(highlights.match(/^- /gm)!.length).toBeLessThanOrEqual(5);
-    expect(next).toMatch(/^To upgrade, .*UPGRADING\.md#from-/);
-    for (const heading of release.match(/^### .*/gm) ?? []) expect(heading).toBe("### Corrected verdicts");
+    expect(release.match(/^### .*/gm)).toEqual([
+      expect.stringMatching(/^### Upgrade steps/),
+      "### Corrected verdicts",
+    ]);
   }
 });
 
-test("UPGRADING.md has steps from every earlier release, and today's engine number", () => {
-  const page = readFileSync(join(ROOT, "docs/UPGRADING.md"), "utf8");
-  const earlier = FROZEN_VERSIONS.filter((version) => /^[\d.]+$/.test(version)).sort((a, b) =>
+test("the changelog has the steps from the last release, and INSTALL.md today's engine number", () => {
+  const [last] = FROZEN_VERSIONS.filter((version) => /^[\d.]+$/.test(version)).sort((a, b) =>
     b.localeCompare(a, "en", { numeric: true }),
   );
-  expect(page.match(/(?<=^## From ).+/gm)).toEqual([earlier[0], earlier[1], `${earlier[2]} and earlier`]);
+  expect(readFileSync(join(ROOT, "CHANGELOG.md"), "utf8")).toContain(`Each row is one break since ${last}.`);
+  const page = readFileSync(join(ROOT, "docs/guides/INSTALL.md"), "utf8");
   expect(/\*engine number\*, which is now (\d+)/.exec(page)?.[1]).toBe(String(ENGINE));
 });
 

@@ -88,7 +88,7 @@ const BEYOND_GUARANTEES: readonly Miss[] = [
 
 const FIVE_NODES: readonly Offer[] = [
   {
-    pages: [README],
+    pages: ["docs/about/PERFORMANCE.md"],
     command: "examples/paper/raft.ts --reduce --nodes 5 --set maxTerm=4 --faults restart=any,duplication=any",
     topic: ["bug=true"],
   },
@@ -100,38 +100,17 @@ const FIVE_NODES: readonly Offer[] = [
     misses: BEYOND_GUARANTEES,
   },
   {
-    pages: [README],
+    pages: [ZAB],
     command:
       "specs/plain/zab-star.ts --reduce --nodes 5 --set requests=2 --set maxEpoch=4 --set election=free",
     topic: STAR_BUGS,
-  },
-  {
-    pages: [RAFT],
-    command: "specs/raft-modules.ts --nodes 5 --faults restart=any --only guarantees --reduce",
-    topic: RAFT_BUGS,
-    misses: [
-      { bugs: ["entries-not-synced", "match-index-not-monotone"], seenBy: RAFT_FAULTS },
-      {
-        bugs: [
-          "log-length-alone-on-vote",
-          "stale-vote-counted",
-          "no-truncation-on-conflict",
-          "acknowledge-whole-log",
-          "commit-old-term",
-          "commit-beyond-match",
-          "commit-index-not-monotone",
-        ],
-        seenBy: RAFT_CORE,
-      },
-      { bugs: ["stale-append-accepted"], seenBy: RAFT_CORE, hasNoVerdict: true },
-    ],
   },
 ];
 
 const OF_RAFT: readonly Offer[] = [
   { pages: [README], command: "specs/raft.ts --nodes 3", topic: RAFT_BUGS, hasSizes: true },
   {
-    pages: ["docs/guides/FROM-A-PAPER.md"],
+    pages: ["docs/protocols/SPECS.md"],
     command: "examples/paper/raft.ts --set maxTerm=any --faults restart=any,duplication=any",
     topic: ["bug=true"],
   },
@@ -210,17 +189,6 @@ const OF_ZAB: readonly Offer[] = [
     pages: [ZAB],
     command: "specs/zab.ts --set election=free --set lazy=true --faults disconnect=2",
     topic: ["equalEpoch=counted"],
-  },
-  {
-    pages: [ZAB],
-    command: "specs/plain/zab-star.ts --reduce --set election=free",
-    topic: STAR_BUGS,
-    misses: [
-      {
-        bugs: ["history-by-zxid-alone", "longest-history"],
-        seenBy: "--nodes 5 --set requests=2 --set maxEpoch=4",
-      },
-    ],
   },
   {
     pages: [SPECS],

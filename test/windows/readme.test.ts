@@ -1,6 +1,6 @@
 /** The README's commands that need only Node.js. Those of `init` are in project.test.ts. */
 import { expect, test } from "vitest";
-import { expectReadmeOutput, readmeWordsFor } from "./readme.ts";
+import { expectReadmeOutput, wordsFor } from "./readme.ts";
 import { DSCHECK, Terminal } from "./terminal.ts";
 
 const clone = new Terminal();
@@ -20,21 +20,21 @@ test("Raft holds with five nodes", () => {
 });
 
 test("the paper's Raft prints the sample of its guide", () => {
-  const words = "examples/paper/raft.ts --set maxTerm=any --faults restart=any";
-  expectReadmeOutput(words, clone.run(`${DSCHECK} ${words}`).stdout, "docs/guides/FROM-A-PAPER.md");
+  const words = "examples/paper/raft.ts --set maxTerm=any --faults restart=any,duplication=any";
+  expectReadmeOutput(words, clone.run(`${DSCHECK} ${words}`).stdout, "docs/protocols/SPECS.md");
 });
 
-test("reproduce finds the trace of the README's picture", () => {
+test("reproduce finds the trace of the manual's picture", () => {
   const { stdout } = clone.run(`${DSCHECK} reproduce mallory-11`);
   expect(stdout).toContain("VIOLATED: invariant DiskIsMemory after 16 steps");
 });
 
 test.each([
-  ["specs/plain/zab-star.ts", "106,854"],
-  ["specs/raft.ts --reduce", "41,247"],
-])("the strongest check of %s holds with %s sets", (spec, sets) => {
+  ["specs/plain/zab-star.ts", "106,854", "docs/protocols/ZAB.md"],
+  ["specs/raft.ts --reduce", "41,247", "docs/protocols/RAFT.md"],
+])("the strongest check of %s holds with %s sets", (spec, sets, page) => {
   // On Windows, the default limit is too low for Raft on most machines.
-  const { stdout } = clone.run(`${DSCHECK} ${readmeWordsFor(spec)} --max-memory 3GiB`);
+  const { stdout } = clone.run(`${DSCHECK} ${wordsFor(spec, page)} --max-memory 3GiB`);
   expect(stdout).toContain("HOLDS WITHIN BOUNDS");
   expect(stdout).toContain(`${sets} stored, 0 queued`);
 });

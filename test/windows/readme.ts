@@ -4,12 +4,11 @@ import { join } from "node:path";
 import { expect } from "vitest";
 import { ROOT } from "../cli/binary.ts";
 
-const README = readFileSync(join(ROOT, "README.md"), "utf8");
-
-/** Returns the arguments of the README's command line for a spec. */
-export function readmeWordsFor(spec: string): string {
-  const line = README.split("\n").find((one) => one.startsWith(`npx dscheck ${spec} `));
-  return (line ?? expect.fail(`README.md has no command for ${spec}`)).replace("npx dscheck ", "");
+/** Returns the arguments of a page's first command line for a spec. */
+export function wordsFor(spec: string, page: string): string {
+  const lines = readFileSync(join(ROOT, page), "utf8").split("\n");
+  const line = lines.find((one) => one.startsWith(`npx dscheck ${spec} `));
+  return (line ?? expect.fail(`${page} has no command for ${spec}`)).replace("npx dscheck ", "");
 }
 
 /** Expects every line that the README, or another page, shows for `npx dscheck WORDS`. */

@@ -61,7 +61,7 @@ export interface CheckConfig
   readonly maxSeconds?: number;
   /**
    * With `simulate`: a budget of states. Without `maxSeconds`, the result is the same on every machine, and is cached.
-   * With `reduce` or `fallback`: a limit on the sets of states. Other checks refuse this field.
+   * With `reduce` or `fallback`: a limit on the sets of states, or on local states in a search by paths. Other checks refuse this field.
    */
   readonly maxStates?: number;
   /**

@@ -36,12 +36,13 @@ function commandAfter(spec: string, directory = ROOT): string | undefined {
 }
 
 test.for(strongestChecks())(
-  "a pass leads to the README's command for $spec",
+  "a pass leads to the manual's command for $spec",
   { tags: "costly" },
   ({ after, spec }) => {
     const command = commandAfter(`specs/${after[0]}`);
     expect(command).toContain(spec);
-    expect(readFileSync(join(ROOT, "README.md"), "utf8").split("\n")).toContain(command);
+    const page = `docs/protocols/${spec.includes("zab") ? "ZAB" : "RAFT"}.md`;
+    expect(readFileSync(join(ROOT, page), "utf8").split("\n")).toContain(command);
   },
 );
 

@@ -143,11 +143,9 @@ test("the manual lists every kind of note", () => {
     .filter((file) => file.endsWith(".ts"))
     .map((file) => readFileSync(join(ROOT, "src", file), "utf8"));
   const kinds = [...sources.join("").matchAll(/(?<![.\w])note\(\s*"([\w-]+)"/g)].map(([, kind]) => kind);
-  const [, section] = readFileSync(join(ROOT, "docs/commands/CLI.md"), "utf8").split(
-    /^## (?:Doubts|Type errors)$/m,
-  );
+  const page = readFileSync(join(ROOT, "docs/reference/DOUBTS.md"), "utf8");
   expect(kinds).toContain("mailbox");
-  expect(kinds.filter((kind) => kind !== "depth-first" && !section.includes(`\`${kind}\``))).toEqual([]);
+  expect(kinds.filter((kind) => kind !== "depth-first" && !page.includes(`\`${kind}\``))).toEqual([]);
 });
 
 test("a resumed search still notes a sender that the spec asked for only before the checkpoint", async () => {

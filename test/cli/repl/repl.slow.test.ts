@@ -92,8 +92,8 @@ export default defineSpec({
 });
 `;
 
-test("the session in docs/commands/VIEWER.md matches the real output", async () => {
-  const file = join(ROOT, "docs/commands/VIEWER.md");
+test("the session in docs/commands/SCENARIOS.md matches the real output", async () => {
+  const file = join(ROOT, "docs/commands/SCENARIOS.md");
   const text = readFileSync(file, "utf8");
   const session = /^```console\n\$ npx dscheck repl (.+)\n([\s\S]*?)^```$/m;
   const [, words = "", printed = ""] = session.exec(text) ?? [];

@@ -69,8 +69,8 @@ function raw({ path = "api/status", method = "GET", headers = {} }: Raw): Promis
   });
 }
 
-test("the sample in docs/commands/VIEWER.md matches the output, and the page is at the printed address", async () => {
-  const file = join(ROOT, "docs/commands/VIEWER.md");
+test("the sample in docs/commands/SCENARIOS.md matches the output, and the page is at the printed address", async () => {
+  const file = join(ROOT, "docs/commands/SCENARIOS.md");
   const text = readFileSync(file, "utf8");
   const sample = /^```console\n\$ npx dscheck explore (.+)\n([\s\S]*?)^```$/m;
   const [, words = "", printed = ""] = sample.exec(text) ?? [];

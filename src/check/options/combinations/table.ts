@@ -3,7 +3,7 @@
  * model. The type demands all cells, so a new feature does not compile until each row has decided on it. A row lists its
  * refusals first, in the order in which they are tried; the compiler then also finds a feature that is listed twice.
  *
- * The refusals (refuse.ts), the `Next` commands, the fields of a configuration and a table in docs/commands/CLI.md come from this
+ * The refusals (refuse.ts), the `Next` commands, the fields of a configuration and a table in docs/reference/COMBINATIONS.md come from this
  * table. It omits what depends on one spec's names, such as an unknown `--property`; see check/options/options-for-spec.ts.
  */
 import {
@@ -150,11 +150,13 @@ const reduce = {
     "tlaFiles",
   ),
   temporal: worksWithLimit(
-    "the ordinary search runs if the check names the property; otherwise it is not checked",
+    "the ordinary search runs if the check names the property; otherwise a smaller size may cover it",
   ),
   driver: worksWithLimit("the ordinary search runs"),
-  maxStates: worksWithLimit("the limit counts sets of states"),
-  workers: worksWithLimit("a search of sets has one worker, or up to two with any number of rounds"),
+  maxStates: worksWithLimit("the limit counts sets of states, or local states in a search by paths"),
+  workers: worksWithLimit(
+    "only a search by paths uses all workers; a search of sets has one, or up to two with any number of rounds",
+  ),
   split: worksWithLimit("the option matters only if the ordinary search runs"),
   coverage: worksWithLimit("the table says only whether each action was taken"),
   ...works("oneModel", "nodes", "set", "faults", "refines", "map"),

@@ -1,4 +1,4 @@
-/** docs/commands/CLI.md shows the table's limits. `npx vitest run test/check/options/combinations/page.test.ts -u` writes them anew. */
+/** docs/reference/COMBINATIONS.md shows the table's limits. `npx vitest run test/check/options/combinations/page.test.ts -u` writes them anew. */
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
@@ -12,7 +12,7 @@ import {
 import { TABLE } from "../../../../src/check/options/combinations/table.ts";
 import { FLAG_ROWS } from "../../../../src/check/options/option-table.ts";
 
-const PAGE = fileURLToPath(new URL("../../../../docs/commands/CLI.md", import.meta.url));
+const PAGE = fileURLToPath(new URL("../../../../docs/reference/COMBINATIONS.md", import.meta.url));
 
 /** The features that the page does not name by their flag. */
 const NAMES: Partial<Record<Feature, string>> = {
