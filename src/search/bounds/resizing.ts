@@ -1,6 +1,6 @@
 /** Lists the parameters by which the plain command makes a model larger or smaller, and the faults that it switches on. */
 import type { Spec } from "../../spec/define-spec.ts";
-import { isStandardFault } from "../../spec/faults/index.ts";
+import { isStandardFault, STANDARD_FAULTS } from "../../spec/faults/index.ts";
 import { declaresPersistence } from "../../spec/faults/restart.ts";
 import { computesWith, hasWord } from "../../spec/source-facts.ts";
 import { declaredWith, type ParameterAssignment, type SizedModel, startableWith } from "./declare.ts";
@@ -33,19 +33,6 @@ const STEPS = { bound: [1], fault: [1], cluster: [1, 2, 3], ids: [1, 2, 3] };
 const LOWEST = { bound: 1, rounds: 2, fault: 1, cluster: 3, ids: 1 };
 
 const FEWEST_NODES = 2;
-
-/** A cluster of any size recovers from these. */
-const PASSING_FAULTS = [
-  "restart",
-  "powerLoss",
-  "pause",
-  "partition",
-  "isolation",
-  "oneWayPartition",
-  "disconnect",
-  "loss",
-  "duplication",
-];
 
 /** No protocol is safe with any number of such faults. */
 const BYZANTINE = /byzantine|traitor|malicious|faulty|equivocat/i;
@@ -98,7 +85,7 @@ export function resizingsOf(spec: Spec, given: SizedModel): Resizing[] {
 
 /** Whether a fault is on, and may take a node or its data away for good. Nothing is known about a spec's own fault. */
 function isLastingFault({ name, role, value }: Classified): boolean {
-  return role === "fault" && value > 0 && !PASSING_FAULTS.includes(name);
+  return role === "fault" && value > 0 && !(isStandardFault(name) && STANDARD_FAULTS[name].isPassing);
 }
 
 /** Returns the faults for which the spec has code, and which it therefore means to tolerate. */

@@ -28,10 +28,13 @@ export interface StandardFault {
    * - "disk": a node runs on without data that it had stored. The rules are off even if the spec declares the fault.
    */
   readonly changes: "status" | "memory" | "disk" | "other";
+  /** Whether a cluster of any size recovers from it. If so, the plain command may shrink a cluster to three nodes. */
+  readonly isPassing: boolean;
   /** The names of its actions. With several networks, the network's name may be appended. */
   readonly actions: readonly string[];
   /** Returns why the fault cannot apply to the model, or null if it can. */
   readonly lacks: (context: FaultContext) => string | null;
+  /** It must call `environment.noteScope`, so that reports can say what the fault covers. */
   readonly declare: (m: DeclaringMethods, environment: Environment, budget: Budget) => void;
 }
 
@@ -39,6 +42,7 @@ export const STANDARD_FAULTS = {
   crash: {
     meaning: "crashes in which a node stops, and stays down unless another fault restarts it",
     changes: "status",
+    isPassing: false,
     actions: ["Crash"],
     lacks: (context) => (context.networks.length > 0 ? null : withoutSteps(context)),
     declare: declareCrash,
@@ -46,6 +50,7 @@ export const STANDARD_FAULTS = {
   restart: {
     meaning: "crashes after which a node restarts with its persistent data",
     changes: "memory",
+    isPassing: true,
     actions: ["Restart"],
     lacks: withoutDisk,
     declare: declareRestart,
@@ -53,6 +58,7 @@ export const STANDARD_FAULTS = {
   amnesia: {
     meaning: "crashes after which a node restarts with the same id and an empty disk",
     changes: "disk",
+    isPassing: false,
     actions: ["LoseDisk"],
     lacks: withoutDisk,
     declare: declareAmnesia,
@@ -60,6 +66,7 @@ export const STANDARD_FAULTS = {
   powerLoss: {
     meaning: "crashes after which a node restarts with only the persistent data that it has synced",
     changes: "memory",
+    isPassing: true,
     actions: ["LosePower"],
     lacks: ({ variables }) =>
       variables.some(({ kind }) => kind.synced)
@@ -70,6 +77,7 @@ export const STANDARD_FAULTS = {
   corruption: {
     meaning: "restarts in which a node gets older values of its stored data, and does not notice",
     changes: "disk",
+    isPassing: false,
     actions: ["CopyDisk", "Corrupt"],
     lacks: (context) => withoutStoredData(context) ?? withoutPast(context),
     declare: declareCorruption,
@@ -77,6 +85,7 @@ export const STANDARD_FAULTS = {
   detectedCorruption: {
     meaning: "crashes in which a node finds its stored data damaged, and cannot restart with that disk",
     changes: "other",
+    isPassing: false,
     actions: ["DetectCorruption"],
     lacks: withoutStoredData,
     declare: declareDetectedCorruption,
@@ -84,6 +93,7 @@ export const STANDARD_FAULTS = {
   pause: {
     meaning: "pauses in which a node takes no step, and then resumes with its memory intact",
     changes: "status",
+    isPassing: true,
     actions: ["Pause", "Resume"],
     lacks: (context) =>
       withoutChoice(context, context.clocks?.owners, "has a clock") ?? withoutSteps(context),
@@ -92,6 +102,7 @@ export const STANDARD_FAULTS = {
   clockJump: {
     meaning: "clocks that jump forward or back",
     changes: "other",
+    isPassing: false,
     actions: ["JumpClock"],
     lacks: ({ clocks }) => (clocks === null ? "it has no clocks; declare them with m.clock()" : null),
     declare: declareClockJump,
@@ -99,6 +110,7 @@ export const STANDARD_FAULTS = {
   partition: {
     meaning: "partitions into two sides; messages between the sides wait until the partition heals",
     changes: "status",
+    isPassing: true,
     actions: ["Partition", "Heal"],
     lacks: withoutNetwork,
     declare: declarePartition,
@@ -106,6 +118,7 @@ export const STANDARD_FAULTS = {
   isolation: {
     meaning: "partitions that cut off one node",
     changes: "status",
+    isPassing: true,
     actions: ["Isolate", "Heal"],
     lacks: withoutNetwork,
     declare: declareIsolation,
@@ -113,6 +126,7 @@ export const STANDARD_FAULTS = {
   oneWayPartition: {
     meaning: "partitions that block a link in one direction; the blocked messages wait until the link heals",
     changes: "status",
+    isPassing: true,
     actions: ["CutOneWay", "HealLinks", "HealOneLink"],
     lacks: withoutNetwork,
     declare: declareOneWayPartition,
@@ -120,6 +134,7 @@ export const STANDARD_FAULTS = {
   disconnect: {
     meaning: "connections that break and lose all their messages in flight",
     changes: "other",
+    isPassing: true,
     actions: ["Disconnect"],
     lacks: ({ networks }) =>
       networks.some(({ role }) => role === "channel") ? null : "it has no FIFO network",
@@ -180,6 +195,7 @@ function transport(
   return {
     meaning,
     changes: "other",
+    isPassing: true,
     actions: [does === "loss" ? "Lose" : "Duplicate"],
     lacks: (context) => {
       const { networks } = context;
