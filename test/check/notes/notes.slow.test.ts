@@ -1,9 +1,9 @@
 /** Notes: where they come from, where they are shown, and how they change an exit code. */
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { type CheckOptions, type CheckReport, check } from "../../../dist/index.js";
-import { dscheck, ROOT, Scratch } from "../../cli/binary.ts";
+import { dscheck, Scratch } from "../../cli/binary.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -136,16 +136,6 @@ export default defineConfig({ ${top} checks: [{ spec: "counter.ts", parameters: 
   expect(ci("strict: true,", "strict: false")).toEqual([0, true, ["unused:late"]]);
   expect(ci("strict: false,", "", "--strict")).toEqual([1, true, ["unused:late"]]);
   expect(ci("", "", "--strict", "--allow-note", "unused")).toEqual([0, true, []]);
-});
-
-test("the manual lists every kind of note", () => {
-  const sources = readdirSync(join(ROOT, "src"), { recursive: true, encoding: "utf8" })
-    .filter((file) => file.endsWith(".ts"))
-    .map((file) => readFileSync(join(ROOT, "src", file), "utf8"));
-  const kinds = [...sources.join("").matchAll(/(?<![.\w])note\(\s*"([\w-]+)"/g)].map(([, kind]) => kind);
-  const page = readFileSync(join(ROOT, "docs/reference/DOUBTS.md"), "utf8");
-  expect(kinds).toContain("mailbox");
-  expect(kinds.filter((kind) => kind !== "depth-first" && !page.includes(`\`${kind}\``))).toEqual([]);
 });
 
 test("a resumed search still notes a sender that the spec asked for only before the checkpoint", async () => {

@@ -12,6 +12,7 @@ import type { State, StateView } from "../../../src/spec/state/state.ts";
 import { anyOf } from "../../../src/spec/values/any-of.ts";
 import type { IdSet, ModelValue } from "../../../src/spec/values/ids.ts";
 import { explore, modelOf } from "../../support/engine.ts";
+import { FAULTS as RESTATED_FAULTS } from "./outside/world.ts";
 
 type Node = ModelValue<"node">;
 type Client = ModelValue<"client">;
@@ -258,6 +259,14 @@ describe("the rows of the standard faults", () => {
     ["flag", ["restart", "amnesia", "powerLoss", "corruption"]],
   ] as const)("from the %s, exactly the faults %j switch m.ignore off", (by, faults) => {
     expect(STANDARD_FAULT_NAMES.filter((name) => modelWith(name, by).ignores.length === 0)).toEqual(faults);
+  });
+
+  test.each(STANDARD_FAULT_NAMES)("%s notes its scope for the reports", (fault) => {
+    expect(modelWith(fault, "spec").appliedFaults.map(({ name }) => name)).toEqual([fault]);
+  });
+
+  test("the independent model has every fault", () => {
+    expect(RESTATED_FAULTS.toSorted()).toEqual(STANDARD_FAULT_NAMES.toSorted());
   });
 
   test.each(STANDARD_FAULT_NAMES)("the row of %s names its actions", (fault) => {
