@@ -8,37 +8,31 @@ import { REPORT_KINDS } from "../../src/report/formats/kinds.ts";
 import { STANDARD_FAULT_NAMES } from "../../src/spec/faults/index.ts";
 import { ROOT } from "../cli/binary.ts";
 
-interface Row {
-  readonly name: string;
-  readonly secondCell: string;
-}
-
 function captured(text: string, pattern: RegExp): string[] {
   return [...text.matchAll(pattern)].map(([, group]) => group);
 }
 
-/** Returns a row for each name in the first column of a section's tables. */
-function rowsOf(page: string, heading: string): Row[] {
-  const section = readText(ROOT, page).split(`\n## ${heading}\n`)[1].split("\n#")[0];
-  return [...section.matchAll(/^\| (`.*?) \| (.*?) \|/gm)].flatMap(([, names, secondCell]) =>
-    captured(names, /`(.*?)`/g).map((name) => ({ name, secondCell })),
-  );
+function sectionOf(page: string, heading: string): string {
+  return readText(ROOT, page).split(`\n## ${heading}\n`)[1].split("\n#")[0];
 }
 
-function namesOf(rows: readonly Row[]): string[] {
-  return rows.map(({ name }) => name).sort();
+/** Returns the names in the first column of the tables in `text`, sorted. */
+function namesIn(text: string): string[] {
+  return captured(text, /^\| (`.*?) \|/gm)
+    .flatMap((cell) => captured(cell, /`(.*?)`/g))
+    .sort();
 }
 
-const DOUBTS = rowsOf("docs/commands/CLI.md", "Doubts");
+const DOUBTS = readText(ROOT, "docs/reference/DOUBTS.md");
 
 test("the manual lists every built-in fault", () => {
-  const rows = rowsOf("docs/language/FAULTS.md", "Built-in faults");
-  expect(namesOf(rows)).toEqual(STANDARD_FAULT_NAMES.toSorted());
+  const section = sectionOf("docs/language/FAULTS.md", "Built-in faults");
+  expect(namesIn(section)).toEqual(STANDARD_FAULT_NAMES.toSorted());
 });
 
 test("the manual lists every report format", () => {
-  const rows = rowsOf("docs/commands/REPORTS.md", "Write a report to a file");
-  expect(namesOf(rows)).toEqual(Object.keys(REPORT_KINDS).sort());
+  const section = sectionOf("docs/commands/REPORTS.md", "Write a report to a file");
+  expect(namesIn(section)).toEqual(Object.keys(REPORT_KINDS).sort());
 });
 
 test("the manual lists every kind of doubt that note() or a search's result raises", () => {
@@ -49,14 +43,14 @@ test("the manual lists every kind of doubt that note() or a search's result rais
     ...captured(sources.join(""), /(?<![.\w])note\(\s*"([\w-]+)"/g),
     ...captured(readText(ROOT, "src/report/doubts.ts"), /\bkind: "([\w-]+)"/g),
   ];
-  const listed = namesOf(DOUBTS);
+  const listed = namesIn(DOUBTS);
   expect(kinds).toEqual(expect.arrayContaining(["mailbox", "vacuous"]));
   expect(kinds.filter((kind) => kind !== "depth-first" && !listed.includes(kind))).toEqual([]);
 });
 
-test.each(DOUBTS)("the doubt $name has the exit code that the manual gives", ({ name: kind, secondCell }) => {
-  // The second table has no column for the code, because all its kinds give 150.
-  const code = /^\d+$/.test(secondCell) ? Number(secondCell) : 150;
+test.each(namesIn(DOUBTS))("the doubt %s has the exit code that the manual gives", (kind) => {
+  const untested = namesIn(DOUBTS.split("The other kinds")[0]);
+  const code = kind === "not-checked" ? 152 : untested.includes(kind) ? 15 : 150;
   const note = { id: `${kind}:a`, kind, name: "a", message: "A", location: null, fails: true };
   expect(doubtError({ notes: [note] })?.code).toBe(code);
 });
