@@ -210,6 +210,13 @@ export class ActionGroups {
     });
   }
 
+  /** Returns, for each instance, the slots of a variable that it has read so far. They do not depend on the grouping. */
+  slotsRead({ slots }: StateVariable): number[][] {
+    return this.#instances.map(({ ordinal }) =>
+      slots.filter((slot) => this.#hasBit(this.#readsAt + ordinal * this.#noteWords, slot)),
+    );
+  }
+
   #hasBit(base: number, at: number): boolean {
     return (this.#memory.tables[base + (at >>> 5)] & (1 << (at & 31))) !== 0;
   }

@@ -162,3 +162,29 @@ test("a history does not fail the search in a step for one member, where the act
   );
   expect(report).toMatch(/Verdict FAILED.*Take.*in the action/);
 });
+
+test("the per-node Maps of Paxos are split, and the result is the same after a resume and with any number of workers", {
+  tags: "costly",
+}, () => {
+  const directory = join(scratch.directory, "paxos");
+  const paxos = [
+    "specs/classic/simplified-paxos.ts",
+    "--nodes",
+    "3",
+    "--set",
+    "maxBallot=3",
+    "--set",
+    "values=2",
+  ];
+  const counts = /States .*? 0 queued/.exec(run(...paxos, "--no-split"))![0];
+  expect(run(...paxos, "--checkpoint", directory, "--max-states", "100")).not.toContain("stored key by key");
+  for (const words of [
+    [...paxos, "--workers", "1"],
+    [...paxos, "--workers", "3"],
+    ["resume", directory],
+  ]) {
+    const report = run(...words);
+    expect(report).toContain("sentP1b, sentP2a and sentP2b: stored key by key");
+    expect(report).toContain(counts);
+  }
+});

@@ -51,6 +51,23 @@ describe("a search with split variables", () => {
     expect(found(split)).toEqual(found(whole));
   });
 
+  // The widest level has 20 of the 64 states. So 4 readers need 80 evaluations for it, and 5 need 100, which is the threshold.
+  test.each([
+    [4, []],
+    [5, ["known"]],
+  ])("counts the evaluations of %i readers of a per-node Map, and splits %j", (readerCount, split) => {
+    const model = modelOf((m) => {
+      const nodes = m.scalarset("nodes", 2);
+      const known = m.perNode("known", nodes, Map<number, boolean>());
+      m.action("Learn", { n: nodes, k: [1, 2, 3] }, (s, { n, k }) =>
+        s.update(known, n, (all) => all.set(k, true)),
+      );
+      const keys = Array.from({ length: readerCount }, (_, at) => at);
+      m.action("Read", { k: keys }, (s, { k }) => nodes.some((n) => s.get(known, n).has(k + 4)) && s);
+    });
+    expect(exploreSplit(model, { symmetry: false, deadlock: false }).splitVariables).toEqual(split);
+  });
+
   describe("finds the verdicts and warnings of whole values if an action", () => {
     type Table = Map<unknown, unknown>;
     const plans = { 0: PER_NODE[0]! };
