@@ -22,13 +22,7 @@ const SLOW = "test/**/*.slow.test.ts";
 const ALONE = quickFilesAlone();
 
 /** Saves much of V8's compiling in the slow tests. The full form does without it, as users do. */
-const LESS_COMPILING: UserWorkspaceConfig = {
-  test: {
-    execArgv: SLOW_FILE_FLAGS,
-    globalSetup: ["test/support/code-cache/global-setup.ts"],
-    setupFiles: ["test/support/code-cache/setup.ts"],
-  },
-};
+const LESS_COMPILING: UserWorkspaceConfig = { test: { execArgv: SLOW_FILE_FLAGS } };
 
 function project(name: string, include: string[], exclude: readonly string[]): UserWorkspaceConfig {
   // A quick file would spend most of its time on starting and importing. A slow file would gain little from sharing.

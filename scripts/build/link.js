@@ -7,6 +7,7 @@
  * Only an `export let` is read through a getter. A name from a built-in module keeps the value that it had when the
  * chunk was loaded, even after `syncBuiltinESMExports`.
  */
+import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { posix } from "node:path";
@@ -28,10 +29,14 @@ const quoted = JSON.stringify;
  */
 export function link(packed) {
   const modules = new Map([...packed].map(([name, text]) => [name, new PackedModule(name, text)]));
-  const linked = new Map([[LOADER, readFileSync(new URL("load-chunk.js", import.meta.url), "utf8")]]);
+  const loader = readFileSync(new URL("load-chunk.js", import.meta.url), "utf8");
+  const linked = new Map([[LOADER, loader]]);
   for (const module of modules.values())
     linked.set(module.name, module.isChunk ? scriptOf(module, modules) : entryOf(module, modules));
-  return linked;
+  const build = createHash("sha256")
+    .update(quoted([...linked].sort()))
+    .digest("hex");
+  return linked.set(LOADER, loader.replace("HASH OF THE BUILD", build));
 }
 
 /**

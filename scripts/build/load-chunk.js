@@ -2,8 +2,8 @@
  * Runs the chunks, which link.js has turned into scripts, each once in a thread. The build copies this file to
  * dist/chunks, so a specifier means the same here as in a chunk.
  *
- * Nothing is cached on disk. Packages outside dist, such as Immutable.js, remain ES modules that Node.js loads, so the
- * engine and a spec share one instance.
+ * Packages outside dist, such as Immutable.js, remain ES modules that Node.js loads, so the engine and a spec share one
+ * instance.
  */
 
 // An `import` of a built-in module would also load all its lazy parts.
@@ -12,10 +12,24 @@ export const builtIn = process.getBuiltinModule;
 const { readFile, readFileSync } = builtIn("node:fs");
 const { fileURLToPath, pathToFileURL } = builtIn("node:url");
 const { promisify } = builtIn("node:util");
-const { compileFunction } = builtIn("node:vm");
+const { compileFunction, Script } = builtIn("node:vm");
 
 const DIRECTORY_URL = new URL(".", import.meta.url).href;
 const DIRECTORY = fileURLToPath(DIRECTORY_URL);
+
+/** link.js replaces this text by a hash of all packed code. */
+export const build = "HASH OF THE BUILD";
+
+/** @type {(text: string, url: string) => import("node:vm").Script} */
+let compile = (text, url) => new Script(text, { filename: url });
+
+/**
+ * Replaces the function that compiles a chunk, by one that caches bytecode.
+ * @param {typeof compile} other
+ */
+export function compileWith(other) {
+  compile = other;
+}
 
 /** The exports of the chunks that have run, by file name. */
 const chunks = new Map();
@@ -64,7 +78,7 @@ return ${functions[0].name};`;
 /** @param {string} specifier */
 const importFromHere = (specifier) => import(specifier);
 
-const loader = { builtIn, packages, load, loadLazily, recompile, import: importFromHere };
+const loader = { build, compileWith, builtIn, packages, load, loadLazily, recompile, import: importFromHere };
 
 /**
  * In a CommonJS project, tsx converts this file to CommonJS, whose `import.meta` has no `resolve`.
@@ -83,7 +97,8 @@ function run(name, text) {
   const url = DIRECTORY_URL + name;
   const meta = { url, resolve };
   // By this file name, spec/call-site.ts and spark/data-reads.ts recognize the stack frames of dscheck.
-  const exported = compileFunction(text, ["$loader", "$meta"], { filename: url })(loader, meta);
+  const script = compile(`(function ($loader, $meta) {${text}\n})`, url);
+  const exported = script.runInThisContext()(loader, meta);
   chunks.set(name, exported);
   return exported;
 }

@@ -8,17 +8,25 @@
  */
 
 import { EXIT, InternalError, writeInternalError, wrongOption } from "../base/errors.ts";
+import { startCache } from "../base/files/start-cache.ts";
 import { exitOnInterrupt } from "../base/os/interrupt.ts";
 import { withThreadPoolAwake } from "../base/os/thread-pool.ts";
 import type { CommandArguments } from "../check/command-line/arguments.ts";
 import { jsonText, print, warn } from "../check/command-line/terminal.ts";
 import type { Command } from "../check/options/option-table.ts";
+import { cacheBytecode, saveBytecode } from "../search/threads/bytecode.ts";
 
 /** Runs a command line, given without node and the script, and then exits the process. */
 export async function main(words: readonly string[]): Promise<void> {
   watchProcess(words);
+  if (startCache?.isUnsafe === true)
+    warn(
+      `the start cache ${startCache.directory} is not used, because another user can write to it; set DSCHECK_START_CACHE to a directory of your own, or to off`,
+    );
+  cacheBytecode("command");
   const code = await exitCodeOf(words);
   await (await import("../check/run/runner.ts")).endRunners();
+  saveBytecode();
   // If standard error is a full pipe, `exit` would drop the text that is still buffered.
   if (process.stderr.writableLength > 0) await new Promise((done) => process.stderr.write("", done));
   process.exit(code);

@@ -63,7 +63,7 @@ function importersOf(file: string): string[] {
 }
 
 test("other code uses only the files that say whose file is written", () => {
-  const entries = ["outputs.ts", "scratch.ts", "store.ts"];
+  const entries = ["outputs.ts", "scratch.ts", "start-cache.ts", "store.ts"];
   const inner = readdirSync(new URL("base/files/", SOURCE)).filter((name) => !entries.includes(name));
   expect(inner.flatMap(importersOf)).toEqual([]);
 });

@@ -52,6 +52,7 @@ const LASTING = {
     "search/memory/memory-gauge.ts hasWarned",
     "search/memory/reserved.ts collect",
     "search/memory/reserved.ts heldCount",
+    "search/threads/bytecode.ts unsaved",
     "search/threads/import-bundle.ts jobCounts",
   ],
 };

@@ -121,10 +121,5 @@ test("no test can leave the usual form: the full form changes only seeds, sizes,
     .map((name) => name.replaceAll("\\", "/"))
     .filter((name) => /\.(ts|m?js)$/.test(name) && !name.includes("node_modules/"))
     .filter((name) => /\b(IS|DSCHECK)_FULL\b/.test(readFileSync(join(ROOT, "test", name), "utf8")));
-  expect(asking.sort()).toEqual([
-    "cli/binary.ts",
-    "support/check.ts",
-    "support/code-cache/code-cache.slow.test.ts",
-    "support/full.ts",
-  ]);
+  expect(asking.sort()).toEqual(["cli/binary.ts", "support/check.ts", "support/full.ts"]);
 });

@@ -16,6 +16,12 @@ export function testConfig(test: TestUserConfig): ViteUserConfig {
     resolve: { alias: { dscheck: fileURLToPath(new URL("../../src/index.ts", import.meta.url)) } },
     test: {
       tags: [{ name: "costly", description: "runs in .ci/run all, but not in .ci/run" }],
+      // The specs of the tests would displace the entries in the user's own cache.
+      env: {
+        DSCHECK_START_CACHE: fileURLToPath(
+          new URL("../../node_modules/.cache/dscheck-start", import.meta.url),
+        ),
+      },
       // Otherwise each use of a name from immutable goes through a Proxy.
       deps: { interopDefault: false },
       setupFiles: [test.isolate === false ? "test/support/sharing/next-file.ts" : "test/support/patches.ts"],

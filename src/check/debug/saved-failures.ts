@@ -4,12 +4,12 @@
  * printed command is the same on every machine.
  */
 import { existsSync, statSync } from "node:fs";
-import { homedir } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { orElse, wrongOption } from "../../base/errors.ts";
 import { Store } from "../../base/files/store.ts";
 import { realPath } from "../../base/os/paths.ts";
 import { shellCommand } from "../../base/os/shell.ts";
+import { userCacheDirectory } from "../../base/os/user-cache.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { hashOf } from "../load/content-hash.ts";
 import { isTla } from "../options/tla-files.ts";
@@ -55,8 +55,8 @@ export function savedFailure(spec: string, id: string | null): string {
 }
 
 function fileOf(spec: string, id: string | null): string {
-  const cache = process.env.XDG_CACHE_HOME || process.env.LOCALAPPDATA || join(homedir(), ".cache");
-  return join(cache, "dscheck", "failures", `${hashOf(JSON.stringify([realPath(spec), id]))}.json`);
+  const name = `${hashOf(JSON.stringify([realPath(spec), id]))}.json`;
+  return join(userCacheDirectory(process.env), "failures", name);
 }
 
 function save(file: string, text: string): void {

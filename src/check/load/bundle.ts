@@ -17,6 +17,7 @@ import { compile, type Texts } from "./compile.ts";
 import { recordPackages } from "./data-files.ts";
 import { refuseEncoding } from "./encoding.ts";
 import { isAddon } from "./left-to-node.ts";
+import { lintBundle } from "./lint-bundle.ts";
 import { filesOf, type ImportEdge, linksOf, readersOf } from "./metafile.ts";
 import { packageFolderOf } from "./package-folders.ts";
 import { type Locator, locator } from "./source-map.ts";
@@ -68,11 +69,7 @@ export async function bundle(
   };
   try {
     const file = join(directory, "spec.mjs");
-    // Load the linter and its parser while esbuild compiles.
-    const [metafile, { lintBundle }] = await Promise.all([
-      compile(path, file, texts, entry),
-      import("./lint-bundle.ts"),
-    ]);
+    const metafile = await compile(path, file, texts, entry);
     // The command of a driver runs in the spec's directory (src/real-code/driver).
     writeScratch(`${file}.entry`, path);
     const inputs = filesOf(metafile).filter((input) => !isAddon(input));
@@ -88,7 +85,7 @@ export async function bundle(
     const sources = own
       .filter((input) => /\.[cm]?ts$/i.test(input))
       .map((input) => texts.get(input) ?? readFileSync(input, "utf8"));
-    const linted = lintBundle({ file, text, metafile, sources }, rules);
+    const linted = await lintBundle({ file, text, metafile, sources }, rules);
     const packages = linted.placed.flatMap((input) => packageFolderOf(input) ?? []);
     recordPackages(file, path, packages);
     const readers = ownReaders(metafile, linted);

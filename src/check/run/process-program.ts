@@ -1,7 +1,6 @@
 /** The program of the process that process.ts starts: runs one check at a time, and sends the result back. */
 
 import { parse } from "node:path";
-import { setFlagsFromString } from "node:v8";
 import { hideFreshPages } from "../../base/os/fresh-pages.ts";
 import { hideHugePages } from "../../base/os/huge-pages.ts";
 import { otherProcesses } from "../../base/os/other-processes.ts";
@@ -10,24 +9,11 @@ import { specScope } from "../../base/spec-scope.ts";
 import { countBeside } from "../../search/memory/memory-gauge.ts";
 import { freeReserved } from "../../search/memory/reserved.ts";
 import type { Progress } from "../../search/result.ts";
+import { saveBytecode } from "../../search/threads/bytecode.ts";
 import { isPoolClean } from "../../search/threads/pool.ts";
 import { errorData } from "../errors/error-data.ts";
 import { type CheckHooks, checkHere } from "./in-this-process.ts";
 import type { FromProcess, ToProcess } from "./process.ts";
-
-/**
- * Node.js 20 spends a third of a short search on JIT compilation in background threads. These flags limit inlining and
- * loop peeling, which halves that cost and does not slow long searches. They make no difference from Node.js 22 on,
- * which tries a faster compiler first. They also apply to running threads, so add only flags of heuristics.
- */
-function tuneCompiler(): void {
-  if (Number.parseInt(process.versions.node, 10) >= 22) return;
-  setFlagsFromString("--max-inlined-bytecode-size-cumulative=450");
-  setFlagsFromString("--interrupt-budget=100000");
-  setFlagsFromString("--no-turbo-loop-peeling");
-  // The first values of a search are all cached, so V8 would allocate all later ones in the old generation too.
-  setFlagsFromString("--no-allocation-site-pretenuring");
-}
 
 /** After a larger search, the exit is the quickest way to give all memory back. */
 const STAYING_BYTES_MAX = 2 ** 30;
@@ -58,6 +44,7 @@ async function answer(request: Extract<ToProcess, { type: "check" }>): Promise<v
     (checked): FromProcess => ({ type: "done", checked }),
     (error: unknown): FromProcess => ({ type: "error", error: errorData(error) }),
   );
+  saveBytecode();
   if (request.mayStay && !isOwnFault(outcome) && (await cleanUp()))
     await send({ type: "staying", residentBytes: process.memoryUsage.rss() });
   await send({ type: "ending" });
@@ -81,8 +68,6 @@ async function cleanUp(): Promise<boolean> {
 countBeside(otherProcesses());
 hideHugePages(process.env);
 hideFreshPages(process.env);
-// After any flag has changed, Node.js compiles its built-in modules without its cache. So the first worker loads first.
-process.once("worker", (thread) => thread.once("message", tuneCompiler));
 process.on("message", (message: ToProcess) => {
   if (message.type === "check") void answer(message);
   else stopping.abort();

@@ -9,6 +9,7 @@ import { specScope } from "../../base/spec-scope.ts";
 import { haveBuiltInsChanged } from "../../sanitizer/reuse/built-ins.ts";
 import { areSelfContained } from "../../spec/source-facts.ts";
 import { collectGarbage, freeReserved } from "../memory/reserved.ts";
+import { cacheBytecode, saveBytecode } from "./bytecode.ts";
 import { PortQueue } from "./inbox.ts";
 import {
   type FromHost,
@@ -85,12 +86,14 @@ async function cleanUp(): Promise<ThreadCondition> {
 async function serve(): Promise<void> {
   for (let condition: ThreadCondition = "clean"; condition === "clean";) {
     await runNextJob();
+    saveBytecode();
     condition = await cleanUp();
     send({ condition });
   }
   process.exitCode = 0;
 }
 
+cacheBytecode("worker");
 // A top-level await would give this code too, if a job waits forever. But Node.js would also print a warning.
 process.exitCode = NEVER_LOADED;
 void serve();

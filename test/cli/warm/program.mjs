@@ -4,11 +4,9 @@
  */
 import { setImmediate as immediate } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
-import { useCodeCache } from "../../support/code-cache/code-cache.cjs";
 
-const [mark, codeCache] = process.argv.slice(2);
+const [mark] = process.argv.slice(2);
 
-if (codeCache !== "") useCodeCache(codeCache);
 const { runAndReturn } = await import("../../../dist/cli/main.js");
 
 /** The pool marks an idle thread with `unref`. */

@@ -5,14 +5,14 @@ import { once } from "node:events";
 import { workerData } from "node:worker_threads";
 import { V8_FLAGS } from "../../support/v8-flags.mjs";
 
-const { port, answered, codeCache } = workerData;
+const { port, answered } = workerData;
 const MARK = randomUUID();
 const ENDING = new RegExp(`${MARK}(\\d+)\n$`);
 
 let child = null;
 
 function start(env) {
-  const started = fork(new URL("./program.mjs", import.meta.url), [MARK, codeCache ?? ""], {
+  const started = fork(new URL("./program.mjs", import.meta.url), [MARK], {
     env,
     execArgv: V8_FLAGS,
     stdio: ["ignore", "pipe", "pipe", "ipc"],

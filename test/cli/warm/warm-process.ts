@@ -3,7 +3,6 @@
  * Test files that share a process also share its warm process.
  */
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
-import { inject } from "vitest";
 import { commandLimitMs, hungCommand } from "../../support/command-limit.ts";
 
 export interface Ran {
@@ -23,7 +22,7 @@ let port: MessagePort | null = null;
 
 function startThread(): MessagePort {
   const { port1, port2 } = new MessageChannel();
-  const workerData = { port: port2, answered, codeCache: inject("codeCaches")?.warmProcess };
+  const workerData = { port: port2, answered };
   const options = { workerData, transferList: [port2], execArgv: [] };
   new Worker(new URL("./thread.mjs", import.meta.url), options).unref();
   return port1;

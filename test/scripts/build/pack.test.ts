@@ -154,6 +154,16 @@ test.each([
   });
 });
 
+test("the hash of the build changes with any module", () => {
+  const hashWith = (changed: Record<string, string>): string | undefined => {
+    const linked = link(new Map(Object.entries({ ...MODULES, ...changed })));
+    return /build = "([0-9a-f]{64})"/.exec(linked.get("chunks/load-chunk.js")!)?.[1];
+  };
+  const changes = [{}, {}, { "chunks/counter.js": COUNTER.replace("0", "1") }, { "main.js": "" }];
+  const hashes = changes.map(hashWith);
+  expect(hashes.map((hash) => hashes.indexOf(hash))).toEqual([0, 0, 2, 3]);
+});
+
 test.each([
   ["let n = 0; function createLoop() { n++; } recompiled(createLoop);", "cannot share the variable n"],
   ["await 1;", "await is only valid"],
