@@ -23,11 +23,11 @@ export class PathsSearch {
     this.#board = board;
     this.#mustStop = mustStop;
     this.solver = new CaseSolver(context, () => mustStop() || board.isClosed);
-    const { subject, firstWalks } = this.solver;
+    const { subject, shown } = this.solver;
     this.agenda = new Agenda({
       startCount: subject.starts.length,
       precisions: subject.fields.map(({ precision }) => precision),
-      shown: firstWalks.shown,
+      shown,
       keepGoing: options.keepGoing,
       workMax: paths.workMax,
       verticesMax: options.statesMax ?? Number.POSITIVE_INFINITY,

@@ -45,6 +45,20 @@ test.for(OUTAGES)(
   },
 );
 
+test("a restart that loses no data is enabled after a crash", () => {
+  const model = modelOf((m) => {
+    const nodes = m.orderedIds("node", 2);
+    const disk = m.perNode("disk", nodes, 0, { persistent: true });
+    m.perNode("memory", nodes, 0);
+    m.action("Write", { i: nodes }, (s, { i }) => s.set(disk, i, 1));
+    m.faults(nodes, { crash: 1, restart: 1 });
+    m.invariant("Low", { i: nodes }, (s, { i }) => s.get(disk, i) <= 1);
+  });
+  const found = byPaths(model);
+  expect(found).toMatchObject({ violations: [] });
+  if (typeof found !== "string") expect(found.whyNever ?? {}).toEqual({});
+});
+
 test.for<[string, string, Parameters<typeof modelWith>[1]]>([
   [
     "an action that waits for a crash",

@@ -11,6 +11,7 @@ import { noInitialState } from "../../../spec/model/wording.ts";
 import { Abstraction } from "../abstraction.ts";
 import { type FirstWalks, firstWalks } from "../confirm/first-walks.ts";
 import { RealModel } from "../confirm/real-model.ts";
+import { restartsAfterOutages } from "../confirm/restarts.ts";
 import type { Graph } from "../graph/graph.ts";
 import { IgnoreTests } from "../graph/ignored.ts";
 import type { Message } from "../local/calls.ts";
@@ -35,6 +36,8 @@ export class CaseSolver {
   readonly subject: Subject;
   readonly questions: readonly Question[];
   readonly firstWalks: FirstWalks;
+  /** The names of the questions that have evidence before the first case. */
+  readonly shown: readonly string[];
   readonly #context: WorkerContext;
   readonly #mustStop: () => boolean;
   readonly #symmetries = new Map<number, CaseSymmetry>();
@@ -62,6 +65,8 @@ export class CaseSolver {
       throw new Unfit("a constraint excludes an initial state");
     const work = new Work(Number.POSITIVE_INFINITY, mustStop);
     this.firstWalks = firstWalks(this.#real, this.questions, () => work.poll());
+    const open = this.questions.filter(({ name }) => !this.firstWalks.shown.includes(name));
+    this.shown = [...this.firstWalks.shown, ...restartsAfterOutages(context, open)];
     this.subject = new Subject(evaluator, starts, this.firstWalks.samples);
   }
 
