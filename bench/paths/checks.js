@@ -9,6 +9,7 @@ const THESIS = "examples/paper/raft-thesis.ts";
 const SNAPSHOTS = `${THESIS} --set changes=0`;
 const CHANGES = `${THESIS} --nodes 4 --set maxTerm=3 --set requests=1 --set snapshots=0`;
 const RAFT = "examples/paper/raft.ts";
+const README = `${RAFT} --nodes 5 --set maxTerm=4 --one-model`;
 const FIVE_SERVERS = "--nodes 5 --set maxTerm=3 --set requests=2";
 
 /**
@@ -29,6 +30,12 @@ export const CHECKS_BY_PATHS = [
   {
     name: "raft, 5 servers, any restarts",
     words: `${RAFT} --nodes 5 --set maxTerm=3 --faults restart=any`,
+    verdict: "holds-within",
+  },
+  { name: "readme", words: `${README} --faults restart=any`, verdict: "holds-within" },
+  {
+    name: "readme, with duplicates",
+    words: `${README} --faults restart=any,duplication=any`,
     verdict: "holds-within",
   },
   { name: "raft, 7 servers", words: `${RAFT} --nodes 7`, verdict: "holds-within" },
