@@ -13,6 +13,7 @@ export class Abstraction {
   readonly subject: Subject;
   readonly precisions: readonly Precision[];
   readonly layout: Layout;
+  readonly renamings: Renamings;
   readonly steps: Steps;
   readonly answers: Answers;
   readonly spends: SpendClasses;
@@ -22,9 +23,9 @@ export class Abstraction {
     this.subject = subject;
     this.precisions = precisions;
     this.layout = new Layout(subject, precisions, subject.blankState);
-    const renamings = new Renamings(this.layout);
-    this.steps = new Steps(subject, this.layout, renamings);
-    this.answers = new Answers(subject, this.layout, renamings);
+    this.renamings = new Renamings(this.layout);
+    this.steps = new Steps(subject, this.layout, this.renamings);
+    this.answers = new Answers(subject, this.layout, this.renamings);
     this.spends = new SpendClasses(this.layout);
   }
 

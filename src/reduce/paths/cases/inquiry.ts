@@ -79,7 +79,7 @@ export class Inquiry {
     const own = (gate: Literal): Literal => (gate === FALSE ? FALSE : formula.circuit.choice([gate]));
     this.#gates = new Map(questions.map((question) => [question, own(gates.of(question))]));
     this.#candidates = this.#candidatesIn(formula);
-    this.#models = new Models(formula, work);
+    this.#models = new Models(formula, () => symmetry.stabilizersOf(spends), work);
   }
 
   #keyWith(spend: Spend): string {

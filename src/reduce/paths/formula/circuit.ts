@@ -90,6 +90,12 @@ export class Circuit {
     return gate;
   }
 
+  /** Returns the gate that `or` or `and` has made for these inputs, if there is one. Reorders `inputs`. */
+  sharedGate(kind: number, inputs: Literal[]): Literal | undefined {
+    sort(inputs);
+    return this.#shared[this.#slotOf(kind, inputs, 0, inputs.length)] || undefined;
+  }
+
   /** Returns the slot of the shared gate with these inputs, or the free slot for it. */
   #slotOf(kind: number, inputs: ArrayLike<Literal>, start: number, count: number): number {
     const shared = this.#shared;

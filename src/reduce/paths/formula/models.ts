@@ -1,9 +1,11 @@
 /** Asks the solver for models of a formula, and rejects those that are no walks or that support themselves in a circle. */
+import type { Renaming } from "../../../engine/symmetry/renamings.ts";
 import { Scoped } from "../../../spec/scoped.ts";
 import type { Vertex } from "../graph/graph.ts";
 import type { Field } from "../local/fields.ts";
 import { type Cnf, type Literal, not } from "../sat/cnf.ts";
 import { type ProofListener, Solver } from "../sat/solver.ts";
+import { gateImages } from "../symmetry/gate-images.ts";
 import type { Work } from "../work.ts";
 import { clausesAgainstCircle } from "./circles.ts";
 import { FALSE, isSupported } from "./circuit.ts";
@@ -12,6 +14,9 @@ import { OnePath } from "./one-path.ts";
 
 /** Set by the tests that verify the solver's refutations. It is called for each formula. */
 export const proofListeners = new Scoped<((cnf: Cnf) => ProofListener) | null>(null);
+
+/** These conflicts take about as long as finding the images of all gates for five nodes. Tests lower the number. */
+export const conflictsWithoutSymmetry = new Scoped(1500);
 
 /** One path for each node. It is only a suspicion: its steps may have no order, or need weak values that never meet. */
 export interface Paths {
@@ -31,8 +36,8 @@ export class Models {
   /** The gates of all moves and last vertices. */
   readonly #choices: readonly Literal[];
 
-  /** The caller must add no further gate to the formula. */
-  constructor(formula: Formula, work: Work) {
+  /** The caller must add no further gate to the formula. `stabilizers` returns renamings that fix each spend of the case. */
+  constructor(formula: Formula, stabilizers: () => readonly Renaming[], work: Work) {
     const { cnf } = formula.circuit;
     this.formula = formula;
     this.onePath = new OnePath(formula);
@@ -41,8 +46,19 @@ export class Models {
     this.#choices = [...formula.isLast.filter((gate) => gate !== FALSE), ...formula.taken];
     this.#solver = new Solver(cnf, {
       onWork: (amount) => work.add(amount),
+      symmetry: {
+        afterConflicts: conflictsWithoutSymmetry.value,
+        find: () => stabilizers().flatMap((renaming) => this.#imagesUnder(renaming) ?? []),
+      },
       proof: proofListeners.value?.(cnf),
     });
+  }
+
+  #imagesUnder({ to }: Renaming): Int32Array | null {
+    const { circuit, graph } = this.formula;
+    this.#work.add(circuit.inputs.length);
+    graph.abstraction.layout.engine.parts.resizeIfNeeded();
+    return gateImages(this.formula, graph.abstraction.renamings.of(to).forth);
   }
 
   /** Returns paths on which a gate is true; null proves that no behaviour of the case makes it true. */

@@ -13,7 +13,7 @@ export const CLAUSE = { size: 0, glue: 1, usedAt: 2, searchAt: 3, literals: 4 } 
 export const DELETED = -1;
 
 /** A learned clause with at most this glue is never deleted. Source: Audemard, Simon, IJCAI 2009. */
-const KEPT_GLUE_MAX = 3;
+export const KEPT_GLUE_MAX = 3;
 
 export class ClauseStore {
   readonly arena = new Words();

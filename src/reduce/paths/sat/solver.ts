@@ -6,6 +6,7 @@
 import { CLAUSE, ClauseStore } from "./clause-store.ts";
 import { type Cnf, type Literal, not } from "./cnf.ts";
 import { ConflictAnalysis } from "./conflict-analysis.ts";
+import { SymmetricClauses, type VariableImages } from "./symmetric-clauses.ts";
 import { NO_REASON, Trail } from "./trail.ts";
 import { VariableOrder } from "./variable-order.ts";
 
@@ -15,7 +16,10 @@ const RESTART = { conflictsMin: 50, glueFactor: 1.1, recent: 32, average: 4096 }
 /** The first deletion of learned clauses comes after this many conflicts. The intervals then grow slowly. */
 const DELETION_CONFLICTS = 2000;
 
-/** Gets the steps of a proof, so that a test can verify it. Each learned clause follows by unit propagation. */
+/** The solver returns to level 0 for images of its clauses when there are this many. */
+const IMAGES_MIN = 200;
+
+/** Gets the steps of a proof, so that a test can verify it. Each learned clause follows by unit propagation. An image counts as added. */
 export interface ProofListener {
   added(clause: readonly Literal[]): void;
   learned(clause: readonly Literal[]): void;
@@ -23,9 +27,16 @@ export interface ProofListener {
   refuted(assumption: Literal): void;
 }
 
+/** The symmetries of a formula take time to find, so the solver asks for them only after some conflicts. */
+export interface LateSymmetry {
+  readonly afterConflicts: number;
+  readonly find: () => readonly VariableImages[];
+}
+
 export interface SolverHooks {
   /** Called often, with the number of values that were set since the last call. It may throw to end the solver's use. */
   readonly onWork: (amount: number) => void;
+  readonly symmetry?: LateSymmetry;
   readonly proof?: ProofListener | undefined;
 }
 
@@ -37,6 +48,7 @@ export class Solver {
   readonly #analysis: ConflictAnalysis;
   /** By variable: 0 if it was last true, and 1 if it was last false or has had no value. */
   readonly #phases: Uint8Array;
+  #symmetric = new SymmetricClauses([]);
   #hasNoModel = false;
   #conflictCount = 0;
   #restartedAt = 0;
@@ -69,6 +81,10 @@ export class Solver {
   }
 
   addClause(literals: readonly Literal[]): void {
+    this.#add(literals, 0);
+  }
+
+  #add(literals: readonly Literal[], glue: number): void {
     this.#hooks.proof?.added(literals);
     this.#backtrack(0);
     const distinct = new Set(literals);
@@ -76,7 +92,13 @@ export class Solver {
     const open = [...distinct].filter((literal) => !this.isNever(literal));
     if (open.length === 0) this.#hasNoModel = true;
     else if (open.length === 1) this.#addUnit(open[0]);
-    else this.#store.add(open, 0, open.length, 0);
+    else this.#addLong(open, glue);
+  }
+
+  #addLong(literals: readonly Literal[], glue: number): number {
+    const clause = this.#store.add(literals, 0, literals.length, glue);
+    this.#store.arena.all[clause + CLAUSE.usedAt] = this.#conflictCount;
+    return clause;
   }
 
   /** Lets the next model have few true variables, instead of resembling the last one. */
@@ -110,6 +132,10 @@ export class Solver {
         this.#learnFrom(conflict);
         continue;
       }
+      if (this.#symmetric.pending.length >= IMAGES_MIN) {
+        this.#addImages();
+        continue;
+      }
       this.#restartIfDue();
       // The assumption is the first decision, so it can be false only at level 0.
       if (trail.values[assumption] < 0) return false;
@@ -138,15 +164,21 @@ export class Solver {
     }
     const { literals, glue } = this.#analysis.learnFrom(conflict);
     this.#hooks.proof?.learned(literals);
-    this.#conflictCount++;
+    const { symmetry } = this.#hooks;
+    if (++this.#conflictCount === symmetry?.afterConflicts)
+      this.#symmetric = new SymmetricClauses(symmetry.find());
+    this.#symmetric.addImagesOf({ literals, glue });
     this.#order.decay();
     this.#recentGlue += (glue - this.#recentGlue) / RESTART.recent;
     this.#averageGlue += (glue - this.#averageGlue) / Math.min(RESTART.average, this.#conflictCount);
     this.#backtrack(literals.length === 1 ? 0 : trail.levels[literals[1] >> 1]);
     if (literals.length === 1) return trail.set(literals[0], NO_REASON);
-    const clause = this.#store.add(literals, 0, literals.length, glue);
-    this.#store.arena.all[clause + CLAUSE.usedAt] = this.#conflictCount;
-    trail.set(literals[0], clause);
+    trail.set(literals[0], this.#addLong(literals, glue));
+  }
+
+  /** The new clauses may set literals, so the caller must propagate before it decides. */
+  #addImages(): void {
+    for (const { literals, glue } of this.#symmetric.pending.splice(0)) this.#add(literals, glue);
   }
 
   #restartIfDue(): void {

@@ -50,7 +50,17 @@ export class CaseSymmetry {
   /** Returns some renamings that map a case to itself. */
   symmetriesOf(spends: readonly Spend[]): Renaming[] {
     const [own, ...others] = this.#renamed(spends);
-    const all = this.#renamings.slice(1).filter((_, at) => compare(others[at], own) === 0);
+    return this.#fewOf(this.#renamings.slice(1).filter((_, at) => compare(others[at], own) === 0));
+  }
+
+  /** Returns some renamings that leave each spend of a case as it is. */
+  stabilizersOf(spends: readonly Spend[]): Renaming[] {
+    const fixesAll = (at: number): boolean =>
+      spends.every((spend) => this.#cachedImagesOf(spend)[at] === spend);
+    return this.#fewOf(this.#renamings.filter((_, at) => at > 0 && fixesAll(at)));
+  }
+
+  #fewOf(all: readonly Renaming[]): Renaming[] {
     const { positionOf } = this.#engine.parts.names;
     const isSwap = ({ to }: Renaming): boolean =>
       to.filter((position, name) => position !== positionOf[name]).length === 2;
@@ -59,8 +69,12 @@ export class CaseSymmetry {
 
   /** Returns the sorted spends under each renaming. The first renaming is the identity. */
   #renamed(spends: readonly Spend[]): Spend[][] {
-    const images = spends.map((spend) => cached(this.#images, spend, () => this.#imagesOf(dataOf(spend))));
+    const images = spends.map((spend) => this.#cachedImagesOf(spend));
     return this.#renamings.map((_, at) => images.map((all) => all[at]).sort());
+  }
+
+  #cachedImagesOf(spend: Spend): readonly Spend[] {
+    return cached(this.#images, spend, () => this.#imagesOf(dataOf(spend)));
   }
 
   /** Renamings that agree on the ids of a spend give the same image. */

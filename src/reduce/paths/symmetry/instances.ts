@@ -9,7 +9,7 @@ import { type RenamedInstances, type Renaming, swapsOf } from "../../../engine/s
 import { RuleError } from "../../../spec/errors.ts";
 import type { Node, Nodes } from "../local/nodes.ts";
 import { NotEquivariant } from "../obstacles.ts";
-import { renamedId } from "./renamed.ts";
+import { renamedNode } from "./renamed.ts";
 
 export interface Instances {
   readonly engine: Engine;
@@ -27,7 +27,10 @@ export function expectEquivariantInstances(instances: Instances): void {
       const { name, ordinal } = instance.action;
       const swapped = swappedInstance(name, instances.renamedInstances[ordinal], instance, swap);
       const { actors } = instances;
-      if (actors[swapped.ordinal] !== renamedNode(instances, actors[instance.ordinal], swap))
+      if (
+        actors[swapped.ordinal] !==
+        renamedNode(instances.engine, instances.nodes, actors[instance.ordinal], swap)
+      )
         throw new NotEquivariant(name);
     }
     for (const check of checks.all.filter(({ active }) => active))
@@ -50,9 +53,4 @@ function swappedInstance<One extends Pick<Instance, "ordinal" | "bound">>(
     dismissSpecError();
   }
   throw new NotEquivariant(name);
-}
-
-function renamedNode({ engine, nodes }: Instances, node: Node, renaming: Renaming): Node {
-  const id = nodes.ids.at(node.index);
-  return id === undefined ? node : nodes.named(renamedId(engine, id, renaming))!;
 }

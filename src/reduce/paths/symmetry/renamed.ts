@@ -9,12 +9,18 @@ import type { ScalarsetMembers } from "../../../engine/symmetry/permutation.ts";
 import { Renaming } from "../../../engine/symmetry/renamings.ts";
 import { type Id, indexOfId, membersOf } from "../../../spec/values/ids.ts";
 import { BUDGETS, type Layout, NO_ENTRY, type Place } from "../local/layout.ts";
+import type { Node, Nodes } from "../local/nodes.ts";
 import { type Evaluation, type Memoized, resultOf, type ValueAt } from "../local/tree.ts";
 
 export function renamedId({ model, parts }: Engine, id: Id, renaming: Renaming): Id {
   const set = model.idSets.find(({ name }) => name === id.set)!;
   const first = parts.names.firstName[set.ordinal];
   return first < 0 ? id : membersOf(set)[renaming.to[first + indexOfId(id)]];
+}
+
+export function renamedNode(engine: Engine, nodes: Nodes, node: Node, renaming: Renaming): Node {
+  const id = nodes.ids.at(node.index);
+  return id === undefined ? node : nodes.named(renamedId(engine, id, renaming))!;
 }
 
 export class RenamedPlaces {
@@ -25,6 +31,11 @@ export class RenamedPlaces {
   constructor(layout: Layout, renaming: Renaming) {
     this.#layout = layout;
     this.renaming = renaming;
+  }
+
+  node(index: number): number {
+    const { engine, nodes } = this.#layout;
+    return renamedNode(engine, nodes, nodes.all[index], this.renaming).index;
   }
 
   place(place: Place): Place {
