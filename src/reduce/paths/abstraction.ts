@@ -1,35 +1,35 @@
 /** The model with one choice of precisions, and the caches that are valid for it. */
-import { SpendClasses } from "./graph/spends.ts";
-import { Answers } from "./local/answers.ts";
-import type { Message } from "./local/calls.ts";
+import { BudgetedStepClasses } from "./graph/spends.ts";
+import { PredicateTrees } from "./local/answers.ts";
+import type { LocalMessage } from "./local/calls.ts";
 import type { Precision } from "./local/fields.ts";
-import { Layout } from "./local/layout.ts";
-import { coreValues, type Row, RowTable } from "./local/rows.ts";
-import { Steps } from "./local/steps.ts";
-import type { Subject } from "./subject.ts";
-import { Renamings } from "./symmetry/renamed.ts";
+import { RowLayout } from "./local/layout.ts";
+import { coreValues, type NodeRow, RowTable } from "./local/rows.ts";
+import { LocalSteps } from "./local/steps.ts";
+import type { DecomposedModel } from "./subject.ts";
+import { ColumnRenamings } from "./symmetry/renamed.ts";
 
 export class Abstraction {
-  readonly subject: Subject;
+  readonly subject: DecomposedModel;
   readonly precisions: readonly Precision[];
-  readonly layout: Layout;
-  readonly renamings: Renamings;
-  readonly steps: Steps;
-  readonly answers: Answers;
-  readonly spends: SpendClasses;
+  readonly layout: RowLayout;
+  readonly renamings: ColumnRenamings;
+  readonly steps: LocalSteps;
+  readonly answers: PredicateTrees;
+  readonly spends: BudgetedStepClasses;
   readonly cores = new RowTable();
 
-  constructor(subject: Subject, precisions: readonly Precision[]) {
+  constructor(subject: DecomposedModel, precisions: readonly Precision[]) {
     this.subject = subject;
     this.precisions = precisions;
-    this.layout = new Layout(subject, precisions, subject.blankState);
-    this.renamings = new Renamings(this.layout);
-    this.steps = new Steps(subject, this.layout, this.renamings);
-    this.answers = new Answers(subject, this.layout, this.renamings);
-    this.spends = new SpendClasses(this.layout);
+    this.layout = new RowLayout(subject, precisions, subject.blankState);
+    this.renamings = new ColumnRenamings(this.layout);
+    this.steps = new LocalSteps(subject, this.layout, this.renamings);
+    this.answers = new PredicateTrees(subject, this.layout, this.renamings);
+    this.spends = new BudgetedStepClasses(this.layout);
   }
 
-  coreOf(node: number, row: readonly number[]): Row {
+  coreOf(node: number, row: readonly number[]): NodeRow {
     return this.cores.intern(node, coreValues(this.layout, node, row));
   }
 
@@ -39,7 +39,7 @@ export class Abstraction {
   }
 
   /** Returns the messages in a state, in an order that depends only on their content. */
-  messagesIn(state: Int32Array): Message[] {
+  messagesIn(state: Int32Array): LocalMessage[] {
     const { model, parts } = this.subject.engine;
     return model.variables.flatMap(({ network, slots, ordinal, role }) =>
       (network === null ? [] : slots).flatMap((link) => {

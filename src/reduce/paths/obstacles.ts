@@ -27,7 +27,7 @@ export class NotEquivariant extends Unfit {
 }
 
 /** A limit of the user or an interrupt has asked the workers to stop, or another case has ended the search. */
-export class Stopped extends Error {}
+export class PathsStopped extends Error {}
 
 /** The case alone has needed more work than the plan allows for now. */
 export class TooMuchWork extends Error {}

@@ -35,7 +35,7 @@ import {
   warningsOf,
   whyNeverOf,
 } from "./findings.ts";
-import { adviceOn, Stopped } from "./obstacles.ts";
+import { adviceOn, PathsStopped } from "./obstacles.ts";
 import { expectErasable, withoutOutages } from "./outages.ts";
 import { PathsSearch } from "./search.ts";
 
@@ -104,7 +104,7 @@ export class PathsProgram {
       if (typeof search.agenda.ending === "string") search.solver.subject.evaluator.finishAudit();
       expectErasable(engine.model);
     } catch (error) {
-      if (!(error instanceof Stopped)) throw this.#objection(obstacleIn(error, engine.model));
+      if (!(error instanceof PathsStopped)) throw this.#objection(obstacleIn(error, engine.model));
     }
   }
 

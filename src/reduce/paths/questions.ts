@@ -2,9 +2,9 @@
 import type { Engine } from "../../engine/engine.ts";
 import type { Check } from "../../engine/properties/check.ts";
 import { failureOfAction } from "../../search/finding-names.ts";
-import type { Answer } from "./local/answers.ts";
+import type { PredicateValue } from "./local/answers.ts";
 
-export type Question = {
+export type CaseQuery = {
   /** A failure has the name of its finding. No two questions have the same name. */
   readonly name: string;
   /**
@@ -13,26 +13,26 @@ export type Question = {
    */
   readonly role: "failure" | "evidence" | "doubt";
 } & (
-  | { readonly about: "state"; readonly check: Check; readonly answers: readonly Answer["value"][] }
+  | { readonly about: "state"; readonly check: Check; readonly answers: readonly PredicateValue["value"][] }
   | { readonly about: "step"; readonly check: Check }
   | { readonly about: "error" | "enabled"; readonly action: number }
 );
 
 /** Returns the questions in the order of their roles. */
-export function questionsOf({ model, checks }: Engine): Question[] {
+export function questionsOf({ model, checks }: Engine): CaseQuery[] {
   const active = checks.all.filter((check) => check.active);
   const ofKinds = (...kinds: readonly Check["kind"][]): Check[] =>
     active.filter(({ kind }) => kinds.includes(kind));
   const nameOf = ({ kind, name }: Check): string => `the ${kind === "reachable" ? "goal" : kind} ${name}`;
   return [
     ...ofKinds("invariant", "step").map(
-      (check): Question =>
+      (check): CaseQuery =>
         check.kind === "step"
           ? { name: check.name, role: "failure", about: "step", check }
           : { name: check.name, role: "failure", about: "state", check, answers: [false, "error"] },
     ),
     ...model.actions.map(
-      ({ name, ordinal: action }): Question => ({
+      ({ name, ordinal: action }): CaseQuery => ({
         name: failureOfAction(model, name),
         role: "failure",
         about: "error",
@@ -40,7 +40,7 @@ export function questionsOf({ model, checks }: Engine): Question[] {
       }),
     ),
     ...ofKinds("reachable", "premise", "constraint").map(
-      (check): Question => ({
+      (check): CaseQuery => ({
         name: `an error in ${nameOf(check)}`,
         role: "doubt",
         about: "state",
@@ -49,7 +49,7 @@ export function questionsOf({ model, checks }: Engine): Question[] {
       }),
     ),
     ...ofKinds("reachable", "premise").map(
-      (check): Question => ({
+      (check): CaseQuery => ({
         name: nameOf(check),
         role: "evidence",
         about: "state",
@@ -58,7 +58,7 @@ export function questionsOf({ model, checks }: Engine): Question[] {
       }),
     ),
     ...model.actions.map(
-      ({ name, ordinal: action }): Question => ({
+      ({ name, ordinal: action }): CaseQuery => ({
         name: `a step of ${name}`,
         role: "evidence",
         about: "enabled",

@@ -3,14 +3,14 @@ import type { PathCounts } from "../../engine/objections/paths.ts";
 import type { WorkerContext } from "../../search/context.ts";
 import type { CaseBoard } from "../../search/methods/case-board.ts";
 import { STATE_SLOTS } from "../sets/box-space.ts";
-import { Agenda } from "./cases/agenda.ts";
+import { Worklist } from "./cases/agenda.ts";
 import type { SolvedCase } from "./cases/case.ts";
 import { CaseSolver } from "./cases/case-solver.ts";
 import { workOnCases } from "./cases/team.ts";
 
 export class PathsSearch {
   readonly solver: CaseSolver;
-  readonly agenda: Agenda;
+  readonly agenda: Worklist;
   readonly #board: CaseBoard;
   readonly #mustStop: () => boolean;
 
@@ -24,7 +24,7 @@ export class PathsSearch {
     this.#mustStop = mustStop;
     this.solver = new CaseSolver(context, () => mustStop() || board.isClosed);
     const { subject, shown } = this.solver;
-    this.agenda = new Agenda({
+    this.agenda = new Worklist({
       startCount: subject.starts.length,
       precisions: subject.fields.map(({ precision }) => precision),
       shown,

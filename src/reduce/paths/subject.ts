@@ -8,20 +8,20 @@ import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { actorsOf } from "./local/actors.ts";
 import type { Evaluator } from "./local/evaluator.ts";
 import { type Field, fieldsOf, type Samples } from "./local/fields.ts";
-import { type Node, Nodes } from "./local/nodes.ts";
+import { type LocalNode, LocalNodes } from "./local/nodes.ts";
 import { Unfit } from "./obstacles.ts";
 import { expectEquivariantInstances } from "./symmetry/instances.ts";
 
-export class Subject {
+export class DecomposedModel {
   readonly engine: Engine;
   readonly evaluator: Evaluator;
   readonly starts: readonly Int32Array[];
   /** An initial state without messages. It supplies the slots that an evaluation does not read. */
   readonly blankState: Int32Array;
-  readonly nodes: Nodes;
+  readonly nodes: LocalNodes;
   readonly fields: readonly Field[];
   /** By action instance: the node that takes its steps. */
-  readonly actors: readonly Node[];
+  readonly actors: readonly LocalNode[];
   /** By action. */
   readonly renamedInstances: readonly RenamedInstances<Instance>[];
   readonly stepChecks: readonly Check[];
@@ -40,7 +40,7 @@ export class Subject {
     this.blankState = starts[0].map((part, slot) => (isLink(slot) ? EMPTY_LINK : part));
     this.#budgets = model.variables.filter(({ role }) => role === "budget");
     this.#spentByNetworks = model.variables.flatMap(({ faultBudgets }) => faultBudgets);
-    this.nodes = new Nodes(model);
+    this.nodes = new LocalNodes(model);
     this.fields = fieldsOf(engine, starts, samples);
     this.actors = evaluator.during(() => actorsOf(engine, this.nodes, this.blankState));
     this.renamedInstances = renamedInstancesByAction(model.actions, transitions.instances, parts);

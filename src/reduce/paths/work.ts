@@ -1,5 +1,5 @@
 /** Counts the work on one case, and ends it at a limit. The counts depend only on the case, and never on the clock. */
-import { Stopped, TooMuchWork } from "./obstacles.ts";
+import { PathsStopped, TooMuchWork } from "./obstacles.ts";
 
 /** The units of work for each thing that a case does. One unit takes about as long as the solver needs to set a value. */
 export const COST = {
@@ -15,7 +15,7 @@ export const COST = {
 /** Asks whether to stop after this many units. */
 const POLL_INTERVAL = 20_000;
 
-export class Work {
+export class WorkMeter {
   done = 0;
   readonly #max: number;
   readonly #mustStop: () => boolean;
@@ -36,6 +36,6 @@ export class Work {
 
   /** Call this before work that is not counted, such as an evaluation that another worker has cached. */
   poll(): void {
-    if (this.#mustStop()) throw new Stopped();
+    if (this.#mustStop()) throw new PathsStopped();
   }
 }

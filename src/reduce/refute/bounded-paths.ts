@@ -12,11 +12,11 @@ import { engineMemory } from "../../walks/model-subject.ts";
 import type { ModelSystem } from "../../walks/model-system.ts";
 import type { WalkTrace } from "../../walks/system.ts";
 import { whyNoPaths } from "../paths/accepted.ts";
-import type { Agenda } from "../paths/cases/agenda.ts";
+import type { Worklist } from "../paths/cases/agenda.ts";
 import type { FoundViolation } from "../paths/cases/case.ts";
 import { obstacleIn } from "../paths/cases/case-solver.ts";
 import { pathOf } from "../paths/confirm/real-model.ts";
-import { Stopped } from "../paths/obstacles.ts";
+import { PathsStopped } from "../paths/obstacles.ts";
 import { withoutOutages } from "../paths/outages.ts";
 import { PathsSearch } from "../paths/search.ts";
 
@@ -60,7 +60,7 @@ export class BoundedPaths {
   }
 
   /** Each limit needs an engine of its own, because an engine remembers its evaluations. Only a pass would need the audit. */
-  #agendaAfter(workMax: number): Agenda | null {
+  #agendaAfter(workMax: number): Worklist | null {
     const { engine, options, reporter } = this.#context;
     const plan = {
       ...options.plan,
@@ -79,12 +79,12 @@ export class BoundedPaths {
         ? this.#withoutSymmetry(workMax)
         : search.agenda;
     } catch (error) {
-      if (error instanceof Stopped) return null;
+      if (error instanceof PathsStopped) return null;
       return obstacleIn(error, engine.model).isOfSymmetry ? this.#withoutSymmetry(workMax) : null;
     }
   }
 
-  #withoutSymmetry(workMax: number): Agenda | null {
+  #withoutSymmetry(workMax: number): Worklist | null {
     this.#hasSymmetry = false;
     return this.#agendaAfter(workMax);
   }

@@ -1,8 +1,8 @@
 /** The workers of the search by paths end together. */
 import { expect, test } from "vitest";
-import type { Agenda } from "../../../src/reduce/paths/cases/agenda.ts";
+import type { Worklist } from "../../../src/reduce/paths/cases/agenda.ts";
 import { workOnCases } from "../../../src/reduce/paths/cases/team.ts";
-import { Stopped } from "../../../src/reduce/paths/obstacles.ts";
+import { PathsStopped } from "../../../src/reduce/paths/obstacles.ts";
 import { CaseBoard, caseBoard } from "../../../src/search/methods/case-board.ts";
 
 test("a worker that misses the request to stop does not wait for the case of one that has stopped", () => {
@@ -10,10 +10,10 @@ test("a worker that misses the request to stop does not wait for the case of one
   const agenda = { ending: null, solved: [], jobAt: (index: number) => (index === 0 ? { index } : null) };
   let lookCount = 0;
   const team = {
-    agenda: agenda as unknown as Agenda,
+    agenda: agenda as unknown as Worklist,
     board,
     solve(): never {
-      throw new Stopped();
+      throw new PathsStopped();
     },
     mustStop: () => ++lookCount > 10,
     onProgress() {},

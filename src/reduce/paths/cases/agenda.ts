@@ -7,11 +7,11 @@
  */
 import { PRECISIONS, type Precision } from "../local/fields.ts";
 import type {
-  Case,
+  BudgetCase,
   CaseResult,
-  CaseSuspicion,
+  UnconfirmedFailure,
   FoundViolation,
-  Job,
+  CaseJob,
   SolvedCase,
   UnsolvedCase,
 } from "./case.ts";
@@ -25,7 +25,7 @@ const SUSPECTS_MAX = 4;
 /** A goal, premise or action may have paths but no real trace in this many cases. */
 const UNCONFIRMED_MAX = 40;
 
-export interface AgendaSetup {
+export interface WorklistSetup {
   readonly startCount: number;
   readonly precisions: readonly Precision[];
   readonly shown: readonly string[];
@@ -35,7 +35,7 @@ export interface AgendaSetup {
   readonly verticesMax: number;
 }
 
-export type Ending = "complete" | "violated" | UnsolvedCase;
+export type WorklistEnding = "complete" | "violated" | UnsolvedCase;
 
 /** The facts that a job may know, after the result with some index. */
 interface Knowledge {
@@ -43,24 +43,24 @@ interface Knowledge {
   readonly settled: readonly string[];
 }
 
-export class Agenda {
+export class Worklist {
   /** Null while there is work to do. */
-  ending: Ending | null = null;
+  ending: WorklistEnding | null = null;
   readonly solved: SolvedCase[] = [];
   readonly violations: FoundViolation[] = [];
   vertexCount = 0;
   work = 0;
-  readonly #setup: AgendaSetup;
+  readonly #setup: WorklistSetup;
   /** Each case has the index of the result that has added it, or -1. */
-  readonly #cases: { readonly case: Case; readonly addedBy: number }[] = [];
+  readonly #cases: { readonly case: BudgetCase; readonly addedBy: number }[] = [];
   readonly #addedBy = new Map<string, number>();
   /** The entry at k + 1 is the knowledge after the result k. */
   readonly #knowledge: Knowledge[];
-  #suspects: { readonly case: Case; readonly suspicion: CaseSuspicion }[] = [];
+  #suspects: { readonly case: BudgetCase; readonly suspicion: UnconfirmedFailure }[] = [];
   /** By the name of a question: the number of cases with paths but no trace. */
   readonly #unconfirmed = new Map<string, number>();
 
-  constructor(setup: AgendaSetup) {
+  constructor(setup: WorklistSetup) {
     this.#setup = setup;
     this.#knowledge = [{ precisions: setup.precisions, settled: setup.shown }];
     for (let start = 0; start < setup.startCount; start++)
@@ -86,7 +86,7 @@ export class Agenda {
   }
 
   /** Returns null if the job must wait for further results. */
-  jobAt(index: number): Job | null {
+  jobAt(index: number): CaseJob | null {
     if (index >= this.#cases.length) return null;
     const window = Math.min(WINDOW.max, WINDOW.first + Math.floor(index / WINDOW.casesPerGrowth));
     const horizon = Math.max(this.#cases[index].addedBy, index - window);
@@ -132,7 +132,7 @@ export class Agenda {
     for (const name of unconfirmed) this.#unconfirmed.set(name, (this.#unconfirmed.get(name) ?? 0) + 1);
   }
 
-  #nextEnding(index: number): Ending | null {
+  #nextEnding(index: number): WorklistEnding | null {
     const isDrained = (): boolean => this.solved.length === this.#cases.length;
     if ((isDrained() || this.#suspects.length >= SUSPECTS_MAX) && !this.#retrySuspects(index))
       return unfit(`${this.#suspects[0].suspicion.name} fails on paths that have no real trace`);

@@ -14,17 +14,17 @@ import { RealModel } from "../confirm/real-model.ts";
 import { restartsAfterOutages } from "../confirm/restarts.ts";
 import type { Graph } from "../graph/graph.ts";
 import { IgnoreTests } from "../graph/ignored.ts";
-import type { Message } from "../local/calls.ts";
+import type { LocalMessage } from "../local/calls.ts";
 import { Evaluator } from "../local/evaluator.ts";
-import { type Precision, Refinement } from "../local/fields.ts";
+import { type Precision, NeedsRefinement } from "../local/fields.ts";
 import { NotEquivariant, TooMuchWork, Unfit } from "../obstacles.ts";
 import { expectErasable, expectNoOutage, whyNotErasable } from "../outages.ts";
-import { type Question, questionsOf } from "../questions.ts";
-import { Subject } from "../subject.ts";
+import { type CaseQuery, questionsOf } from "../questions.ts";
+import { DecomposedModel } from "../subject.ts";
 import { CaseSymmetry } from "../symmetry/cases.ts";
-import { COST, Work } from "../work.ts";
-import type { CaseResult, Job, SolvedCase, UnsolvedCase } from "./case.ts";
-import { Inquiry } from "./inquiry.ts";
+import { COST, WorkMeter } from "../work.ts";
+import type { CaseResult, CaseJob, SolvedCase, UnsolvedCase } from "./case.ts";
+import { CaseCheck } from "./inquiry.ts";
 
 /** Each initial state has cases of its own. */
 const STARTS_MAX = 200;
@@ -33,8 +33,8 @@ const STARTS_MAX = 200;
 const REAL_FILL_MAX = 0.4;
 
 export class CaseSolver {
-  readonly subject: Subject;
-  readonly questions: readonly Question[];
+  readonly subject: DecomposedModel;
+  readonly questions: readonly CaseQuery[];
   readonly firstWalks: FirstWalks;
   /** The names of the questions that have evidence before the first case. */
   readonly shown: readonly string[];
@@ -47,7 +47,7 @@ export class CaseSolver {
   #real: RealModel;
   /** The kinds of message that this worker has reported, and the messages that it has looked at. */
   readonly #messageKinds = new Set<string>();
-  readonly #seenMessages = new WeakSet<Message>();
+  readonly #seenMessages = new WeakSet<LocalMessage>();
 
   constructor(context: WorkerContext, mustStop: () => boolean) {
     const { engine, audit } = context;
@@ -63,21 +63,21 @@ export class CaseSolver {
     this.#real = new RealModel(context, []);
     if (this.#real.system.starts.length < starts.length)
       throw new Unfit("a constraint excludes an initial state");
-    const work = new Work(Number.POSITIVE_INFINITY, mustStop);
+    const work = new WorkMeter(Number.POSITIVE_INFINITY, mustStop);
     this.firstWalks = firstWalks(this.#real, this.questions, () => work.poll());
     const open = this.questions.filter(({ name }) => !this.firstWalks.shown.includes(name));
     this.shown = [...this.firstWalks.shown, ...restartsAfterOutages(context, open)];
-    this.subject = new Subject(evaluator, starts, this.firstWalks.samples);
+    this.subject = new DecomposedModel(evaluator, starts, this.firstWalks.samples);
   }
 
   /** Throws only if the search must stop, or after a bug in dscheck. */
-  solve(job: Job): CaseResult {
+  solve(job: CaseJob): CaseResult {
     const { evaluator } = this.subject;
     // Only for the first case are the caches the same in any worker. So only its evaluations can count.
-    const evaluations = new Work(job.workMax, this.#mustStop);
+    const evaluations = new WorkMeter(job.workMax, this.#mustStop);
     if (job.index === 0) evaluator.onEvaluation = () => evaluations.add(COST.evaluation);
     try {
-      const solved = this.#solveRefining(job, new Work(job.workMax, this.#mustStop));
+      const solved = this.#solveRefining(job, new WorkMeter(job.workMax, this.#mustStop));
       expectErasable(this.#context.engine.model);
       return solved;
     } catch (error) {
@@ -89,17 +89,17 @@ export class CaseSolver {
   }
 
   /** The work before a refinement does not count, because a worker's caches decide when it meets the need for one. */
-  #solveRefining(job: Job, work: Work): SolvedCase {
+  #solveRefining(job: CaseJob, work: WorkMeter): SolvedCase {
     for (let { precisions } = job; ; work.done = 0)
       try {
         return this.#solveWith(job, this.#abstractionWith(precisions), work);
       } catch (error) {
-        if (!(error instanceof Refinement)) throw error;
+        if (!(error instanceof NeedsRefinement)) throw error;
         precisions = precisions.with(error.field.index, error.precision);
       }
   }
 
-  #solveWith(job: Job, abstraction: Abstraction, work: Work): SolvedCase {
+  #solveWith(job: CaseJob, abstraction: Abstraction, work: WorkMeter): SolvedCase {
     const { start } = job.case;
     const { keepGoing, audit } = this.#context.options;
     if (this.#real.system.engine.parts.fill > REAL_FILL_MAX)
@@ -117,7 +117,7 @@ export class CaseSolver {
       keepGoing,
       isAudited: audit !== false,
     };
-    const inquiry = new Inquiry(job, means, work);
+    const inquiry = new CaseCheck(job, means, work);
     const answers = inquiry.run();
     const { vertices, facts } = inquiry.graph;
     return {

@@ -1,20 +1,20 @@
 /** A case and its result, as data that can cross threads. */
-import type { Route } from "../confirm/real-model.ts";
-import type { Spend } from "../graph/spends.ts";
+import type { PortableTrace } from "../confirm/real-model.ts";
+import type { BudgetedStep } from "../graph/spends.ts";
 import type { Precision } from "../local/fields.ts";
 
 /** The behaviours from one initial state that make exactly these spends, in any order. */
-export interface Case {
+export interface BudgetCase {
   readonly start: number;
-  readonly spends: readonly Spend[];
+  readonly spends: readonly BudgetedStep[];
   /** A real walk that has made some or all of these spends; see witness.ts. */
-  readonly route: Route;
+  readonly route: PortableTrace;
 }
 
 /** A case, with all that its result may depend on. */
-export interface Job {
+export interface CaseJob {
   readonly index: number;
-  readonly case: Case;
+  readonly case: BudgetCase;
   /** By field. */
   readonly precisions: readonly Precision[];
   /** The names of the questions that have a real trace. */
@@ -26,19 +26,19 @@ export interface Job {
 /** A case with one more spend. */
 export interface Child {
   readonly key: string;
-  readonly spend: Spend;
+  readonly spend: BudgetedStep;
   /** Null if no walk has made the spend. */
-  readonly route: Route | null;
+  readonly route: PortableTrace | null;
 }
 
 export interface FoundViolation {
   readonly name: string;
   readonly start: number;
-  readonly route: Route;
+  readonly route: PortableTrace;
 }
 
 /** A failure that has paths, but no real trace. */
-export interface CaseSuspicion {
+export interface UnconfirmedFailure {
   readonly name: string;
   /** The indexes of the weak fields on which the paths rely. */
   readonly fields: readonly number[];
@@ -47,9 +47,9 @@ export interface CaseSuspicion {
 export interface SolvedCase {
   readonly children: readonly Child[];
   /** For the children without a route. */
-  readonly route: Route;
+  readonly route: PortableTrace;
   readonly violations: readonly FoundViolation[];
-  readonly suspicion: CaseSuspicion | null;
+  readonly suspicion: UnconfirmedFailure | null;
   /** The names of the questions for evidence that have a real trace, and of those that have only paths. */
   readonly shown: readonly string[];
   readonly unconfirmed: readonly string[];

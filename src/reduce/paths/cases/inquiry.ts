@@ -3,24 +3,24 @@ import type { Ids } from "../../../walks/model-steps.ts";
 import type { WalkTrace } from "../../../walks/system.ts";
 import type { Abstraction } from "../abstraction.ts";
 import { Detours } from "../confirm/detours.ts";
-import { Follower } from "../confirm/follow.ts";
+import { PathsReplay } from "../confirm/follow.ts";
 import { type RealModel, routeOf } from "../confirm/real-model.ts";
 import { RealTrace } from "../confirm/real-trace.ts";
 import { type WalkResult, witness } from "../confirm/witness.ts";
 import { FALSE, isSupported } from "../formula/circuit.ts";
-import { Formula } from "../formula/formula.ts";
+import { CaseFormula } from "../formula/formula.ts";
 import { Models } from "../formula/models.ts";
-import { QuestionGates } from "../formula/question-gates.ts";
+import { QueryGates } from "../formula/question-gates.ts";
 import { graphOf } from "../graph/builder.ts";
 import type { Graph } from "../graph/graph.ts";
 import type { IgnoreTests } from "../graph/ignored.ts";
-import type { Spend } from "../graph/spends.ts";
+import type { BudgetedStep } from "../graph/spends.ts";
 import { Unfit } from "../obstacles.ts";
-import type { Question } from "../questions.ts";
+import type { CaseQuery } from "../questions.ts";
 import type { Literal } from "../sat/cnf.ts";
 import type { CaseSymmetry } from "../symmetry/cases.ts";
-import type { Work } from "../work.ts";
-import type { CaseSuspicion, Child, FoundViolation, Job, SolvedCase } from "./case.ts";
+import type { WorkMeter } from "../work.ts";
+import type { UnconfirmedFailure, Child, FoundViolation, CaseJob, SolvedCase } from "./case.ts";
 
 /** For one question in one case: how many models are followed, how far, and how many get detours. Evidence may also come from another case. */
 const EFFORT = {
@@ -30,12 +30,12 @@ const EFFORT = {
 };
 
 /** The means that a worker gives an inquiry. */
-export interface Means {
+export interface CaseContext {
   readonly abstraction: Abstraction;
   readonly ignoreTests: IgnoreTests;
   readonly symmetry: CaseSymmetry;
   /** The questions that are still open. */
-  readonly questions: readonly Question[];
+  readonly questions: readonly CaseQuery[];
   /** Returns the unchanged model, in which these failures are known. */
   readonly realWith: (known: readonly string[]) => RealModel;
   readonly keepGoing: boolean;
@@ -47,24 +47,24 @@ type Verdict = "refuted" | { readonly path: WalkTrace<Ids> } | { readonly fields
 
 interface Candidate {
   readonly key: string;
-  readonly spend: Spend;
+  readonly spend: BudgetedStep;
   /** The gate for "the spend is possible at the end of the paths". */
   readonly gate: Literal;
 }
 
-export class Inquiry {
+export class CaseCheck {
   readonly graph: Graph;
-  readonly #job: Job;
-  readonly #means: Means;
-  readonly #work: Work;
-  readonly #gates: ReadonlyMap<Question, Literal>;
+  readonly #job: CaseJob;
+  readonly #means: CaseContext;
+  readonly #work: WorkMeter;
+  readonly #gates: ReadonlyMap<CaseQuery, Literal>;
   readonly #candidates: readonly Candidate[];
   readonly #models: Models;
   readonly #violations: FoundViolation[] = [];
   readonly #refuted = new Set<string>();
-  readonly #suspicions: CaseSuspicion[] = [];
+  readonly #suspicions: UnconfirmedFailure[] = [];
 
-  constructor(job: Job, means: Means, work: Work) {
+  constructor(job: CaseJob, means: CaseContext, work: WorkMeter) {
     const { abstraction, questions, symmetry } = means;
     const { start, spends } = job.case;
     this.#job = job;
@@ -73,8 +73,8 @@ export class Inquiry {
     const watched = questions.flatMap((question) => (question.about === "enabled" ? question.action : []));
     this.graph = graphOf(abstraction, { start: abstraction.subject.starts[start], spends, watched }, work);
     means.ignoreTests.expectTrue(this.graph, work);
-    const formula = new Formula(this.graph);
-    const gates = new QuestionGates(formula, symmetry.symmetriesOf(spends), work);
+    const formula = new CaseFormula(this.graph);
+    const gates = new QueryGates(formula, symmetry.symmetriesOf(spends), work);
     // Each question gets a gate of its own, so that excluding its paths affects no other question.
     const own = (gate: Literal): Literal => (gate === FALSE ? FALSE : formula.circuit.choice([gate]));
     this.#gates = new Map(questions.map((question) => [question, own(gates.of(question))]));
@@ -82,12 +82,12 @@ export class Inquiry {
     this.#models = new Models(formula, () => symmetry.stabilizersOf(spends), work);
   }
 
-  #keyWith(spend: Spend): string {
+  #keyWith(spend: BudgetedStep): string {
     return this.#means.symmetry.keyOf([...this.#job.case.spends, spend]);
   }
 
   /** Lemma 11: the behaviour before a further spend is one of this case, and enables that spend at its end. */
-  #candidatesIn(formula: Formula): Candidate[] {
+  #candidatesIn(formula: CaseFormula): Candidate[] {
     return [...this.graph.furtherSpends]
       .map(([spend, offers]) => ({ key: this.#keyWith(spend), spend, offers }))
       .filter(({ key }) => !this.#job.isKnown(key))
@@ -133,7 +133,7 @@ export class Inquiry {
   }
 
   /** A real path may meet another failure first. With `--continue`, the question is then asked again. */
-  #askForFailure(question: Question): void {
+  #askForFailure(question: CaseQuery): void {
     while (!this.#isOver && !this.#isViolated(question.name)) {
       const verdict = this.#ask(question);
       if (verdict === "refuted") return void this.#refuted.add(question.name);
@@ -155,7 +155,7 @@ export class Inquiry {
     return { shown, unconfirmed };
   }
 
-  #ask(question: Question): Verdict {
+  #ask(question: CaseQuery): Verdict {
     const gate = this.#gates.get(question)!;
     const effort = EFFORT[question.role];
     const models = this.#models;
@@ -166,7 +166,7 @@ export class Inquiry {
       const paths = models.find(gate);
       if (paths === null) break;
       if (left === 0) return { fields: [...fields] };
-      const followed = new Follower(this.graph, paths, question, this.#work).search(effort.states);
+      const followed = new PathsReplay(this.graph, paths, question, this.#work).search(effort.states);
       if (typeof followed === "object") {
         const { start } = this.#job.case;
         let path = new RealTrace(this.#real, this.graph, followed, this.#work).search(start, question);
@@ -200,7 +200,7 @@ export class Inquiry {
 
   #walk(enabled: readonly Candidate[]): WalkResult {
     const { index, case: given, isKnown } = this.#job;
-    const leadsToCase = (spend: Spend): boolean => {
+    const leadsToCase = (spend: BudgetedStep): boolean => {
       const key = this.#keyWith(spend);
       return isKnown(key) || enabled.some((candidate) => candidate.key === key);
     };

@@ -6,15 +6,15 @@ import type { Ids } from "../../../walks/model-steps.ts";
 import type { WalkStep, WalkTrace } from "../../../walks/system.ts";
 import type { Paths } from "../formula/models.ts";
 import type { Graph } from "../graph/graph.ts";
-import type { Question } from "../questions.ts";
-import { COST, type Work } from "../work.ts";
+import type { CaseQuery } from "../questions.ts";
+import { COST, type WorkMeter } from "../work.ts";
 import { RankedQueue } from "./ranked-queue.ts";
 import type { RealModel } from "./real-model.ts";
-import { type Reached, stepsTo } from "./real-trace.ts";
+import { type ReachedRealState, stepsTo } from "./real-trace.ts";
 
 const STATES_MAX = 2000;
 
-interface State extends Reached {
+interface State extends ReachedRealState {
   /** By node: the position of its vertex in its path. */
   readonly positions: readonly number[];
 }
@@ -23,10 +23,10 @@ export class Detours {
   readonly #real: RealModel;
   readonly #graph: Graph;
   readonly #paths: Paths["vertices"];
-  readonly #work: Work;
+  readonly #work: WorkMeter;
   readonly #seen = new Set<string>();
 
-  constructor(real: RealModel, graph: Graph, { vertices }: Paths, work: Work) {
+  constructor(real: RealModel, graph: Graph, { vertices }: Paths, work: WorkMeter) {
     this.#real = real;
     this.#graph = graph;
     this.#paths = vertices;
@@ -34,7 +34,7 @@ export class Detours {
   }
 
   /** Returns a path that ends with any failure, or with evidence for the question; null if it finds none. */
-  search(start: number, question: Question): WalkTrace<Ids> | null {
+  search(start: number, question: CaseQuery): WalkTrace<Ids> | null {
     const { system } = this.#real;
     const queue = new RankedQueue<State>();
     queue.push({ ids: system.starts[start], positions: this.#paths.map(() => 0), last: null }, 0);

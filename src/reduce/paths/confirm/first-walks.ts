@@ -4,7 +4,7 @@
  */
 import { Random } from "../../../walks/random.ts";
 import type { Samples } from "../local/fields.ts";
-import type { Question } from "../questions.ts";
+import type { CaseQuery } from "../questions.ts";
 import { randomStep } from "./random-step.ts";
 import type { RealModel } from "./real-model.ts";
 
@@ -19,7 +19,7 @@ export interface FirstWalks {
 }
 
 /** `real` must be new, so that it knows only the values of these walks. */
-export function firstWalks(real: RealModel, questions: readonly Question[], poll: () => void): FirstWalks {
+export function firstWalks(real: RealModel, questions: readonly CaseQuery[], poll: () => void): FirstWalks {
   const { system } = real;
   const evidence = questions.filter(({ role }) => role === "evidence");
   let open = evidence;

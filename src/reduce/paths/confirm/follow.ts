@@ -8,75 +8,75 @@
 import { cached } from "../../../base/maps.ts";
 import type { Paths } from "../formula/models.ts";
 import type { Graph, Vertex } from "../graph/graph.ts";
-import { type Call, type Message, NO_BUDGET, type Outcome } from "../local/calls.ts";
-import { BUDGETS, type Place } from "../local/layout.ts";
-import { type Row, RowTable } from "../local/rows.ts";
+import { type LocalCall, type LocalMessage, NO_BUDGET, type LocalOutcome } from "../local/calls.ts";
+import { BUDGETS, type Column } from "../local/layout.ts";
+import { type NodeRow, RowTable } from "../local/rows.ts";
 import { resultOf, type ValueAt } from "../local/tree.ts";
-import type { Question } from "../questions.ts";
-import { COST, type Work } from "../work.ts";
+import type { CaseQuery } from "../questions.ts";
+import { COST, type WorkMeter } from "../work.ts";
 import { RankedQueue } from "./ranked-queue.ts";
 
 /** The data of a state, apart from its messages. */
 interface Data {
-  readonly rows: readonly Row[];
+  readonly rows: readonly NodeRow[];
   readonly amounts: readonly number[];
 }
 
 interface State extends Data {
   readonly vertices: readonly Vertex[];
-  readonly mail: readonly Message[];
+  readonly mail: readonly LocalMessage[];
   /** The same messages, as bits. */
   readonly mask: bigint;
   readonly last: FollowedStep | null;
 }
 
 export interface FollowedStep {
-  readonly call: Call;
-  readonly outcome: Outcome;
+  readonly call: LocalCall;
+  readonly outcome: LocalOutcome;
   /** The messages that were not in flight before. */
-  readonly news: readonly Message[];
+  readonly news: readonly LocalMessage[];
   /** The new rows of the nodes that the step changes. A step that spends counts as changing its own node. */
-  readonly rows: readonly Row[];
+  readonly rows: readonly NodeRow[];
   readonly before: FollowedStep | null;
 }
 
 /** A behaviour that answers the question. It may need a message more often than it is sent, or out of order. */
-export interface Answered {
+export interface ReplayedBehaviour {
   readonly last: FollowedStep | null;
   /** The nodes on which the answer depends. They may include BUDGETS. */
   readonly nodes: readonly number[];
   /** The message of the action that throws or is enabled at the end. */
-  readonly message: Message | null;
+  readonly message: LocalMessage | null;
 }
 
-export type FollowResult = Answered | "impossible" | "too-long";
+export type ReplayAlongPaths = ReplayedBehaviour | "impossible" | "too-long";
 
 interface Successor extends Data {
-  readonly call: Call;
-  readonly outcome: Outcome;
+  readonly call: LocalCall;
+  readonly outcome: LocalOutcome;
   /** The outcome of each node that takes part. */
-  readonly parts: readonly { readonly node: number; readonly outcome: Outcome }[];
+  readonly parts: readonly { readonly node: number; readonly outcome: LocalOutcome }[];
 }
 
-export class Follower {
+export class PathsReplay {
   readonly #graph: Graph;
   readonly #paths: Paths["vertices"];
-  readonly #question: Question;
-  readonly #work: Work;
+  readonly #question: CaseQuery;
+  readonly #work: WorkMeter;
   readonly #rows = new RowTable();
   readonly #queue = new RankedQueue<State>();
   /** By the key of a state: the sets of messages with which it was expanded. */
   readonly #seen = new Map<string, bigint[]>();
-  readonly #bits = new Map<Message, bigint>();
+  readonly #bits = new Map<LocalMessage, bigint>();
 
-  constructor(graph: Graph, { vertices }: Pick<Paths, "vertices">, question: Question, work: Work) {
+  constructor(graph: Graph, { vertices }: Pick<Paths, "vertices">, question: CaseQuery, work: WorkMeter) {
     this.#graph = graph;
     this.#paths = vertices;
     this.#question = question;
     this.#work = work;
   }
 
-  search(statesMax: number): FollowResult {
+  search(statesMax: number): ReplayAlongPaths {
     this.#queue.push(this.#firstState(), 0);
     let stateCount = 0;
     for (let state = this.#queue.pop(); state !== undefined; state = this.#queue.pop()) {
@@ -104,7 +104,7 @@ export class Follower {
     };
   }
 
-  #maskOf(messages: readonly Message[]): bigint {
+  #maskOf(messages: readonly LocalMessage[]): bigint {
     let mask = 0n;
     for (const message of messages) {
       if (!this.#bits.has(message)) this.#bits.set(message, 1n << BigInt(this.#bits.size));
@@ -114,10 +114,10 @@ export class Follower {
   }
 
   /** A step that only sends disables no other step, so all such steps are taken at once. */
-  #expand(from: State, masks: bigint[]): Answered | null {
+  #expand(from: State, masks: bigint[]): ReplayedBehaviour | null {
     const mail = from.mail.slice();
     const inFlight = new Set(mail);
-    const newsOf = ({ label }: Outcome): Message[] =>
+    const newsOf = ({ label }: LocalOutcome): LocalMessage[] =>
       label.sends.filter((one) => one.link >= 0 && !inFlight.has(one));
     const moving: Successor[] = [];
     let { last } = from;
@@ -148,7 +148,7 @@ export class Follower {
     return null;
   }
 
-  #successor(from: Data, call: Call, outcome: Outcome): Successor {
+  #successor(from: Data, call: LocalCall, outcome: LocalOutcome): Successor {
     const { updates, budget } = outcome.label;
     const parts = [{ node: call.node, outcome }];
     for (const { node, calls } of updates)
@@ -163,7 +163,7 @@ export class Follower {
   }
 
   /** Queues the state after a step, if all its nodes are on their paths. */
-  #take(from: State, next: Successor, news: readonly Message[]): Answered | null {
+  #take(from: State, next: Successor, news: readonly LocalMessage[]): ReplayedBehaviour | null {
     const { call, outcome, rows, amounts } = next;
     const changed = rows.filter(
       (row, node) => row !== from.rows[node] || (node === call.node && amounts !== from.amounts),
@@ -182,7 +182,7 @@ export class Follower {
     return null;
   }
 
-  #target(from: Vertex, { patch, label }: Outcome): Vertex | undefined {
+  #target(from: Vertex, { patch, label }: LocalOutcome): Vertex | undefined {
     const { abstraction, spends } = this.#graph;
     const core = abstraction.cores.after(from.core, patch);
     let { spent } = from;
@@ -203,7 +203,7 @@ export class Follower {
     );
   }
 
-  #answerIn(state: State): Answered | null {
+  #answerIn(state: State): ReplayedBehaviour | null {
     const question = this.#question;
     if (question.about !== "state") return null;
     for (const instance of question.check.instances) {
@@ -221,11 +221,11 @@ export class Follower {
     const { answers, subject } = this.#graph.abstraction;
     const { check } = question;
     if ((after.outcome.label.exempt & (1 << subject.stepChecks.indexOf(check))) !== 0) return false;
-    const valueAt = (place: Place): number => valuesOf(place.isAfter ? after : before)(place);
+    const valueAt = (place: Column): number => valuesOf(place.isAfter ? after : before)(place);
     return check.instances.some((instance) => resultOf(answers.of(check, instance), valueAt).value !== true);
   }
 
-  #isAskedFor({ action }: Call, { threw }: Outcome): boolean {
+  #isAskedFor({ action }: LocalCall, { threw }: LocalOutcome): boolean {
     const question = this.#question;
     return (
       question.about === (threw ? "error" : "enabled") && "action" in question && question.action === action
@@ -234,7 +234,7 @@ export class Follower {
 }
 
 /** Also yields the calls of the messages that are added to `mail` meanwhile. */
-function* callsOf({ abstraction }: Graph, mail: readonly Message[]): Generator<Call> {
+function* callsOf({ abstraction }: Graph, mail: readonly LocalMessage[]): Generator<LocalCall> {
   for (const calls of abstraction.steps.spontaneous) yield* calls;
   for (const { calls } of mail) yield* calls;
 }
@@ -246,8 +246,8 @@ function valuesOf({ rows, amounts }: Data): ValueAt {
 /** The result may include BUDGETS. */
 export function nodesReadBy(
   { abstraction }: Graph,
-  { node }: Call,
-  { label, readsBudget }: Outcome,
+  { node }: LocalCall,
+  { label, readsBudget }: LocalOutcome,
 ): number[] {
   const { index: cells } = abstraction.layout.nodes.cells;
   return [node, ...(label.cellReads.length > 0 ? [cells] : []), ...(readsBudget ? [BUDGETS] : [])];

@@ -11,18 +11,18 @@ import type { Checked, Choice, WalkStep, WalkTrace } from "../../../walks/system
 import { ABSENT, PairMap } from "../../sets/tables.ts";
 import { goalsOf, systemFor } from "../../sets/traces.ts";
 import type { Abstraction } from "../abstraction.ts";
-import type { Message } from "../local/calls.ts";
-import type { Question } from "../questions.ts";
+import type { LocalMessage } from "../local/calls.ts";
+import type { CaseQuery } from "../questions.ts";
 
 /** The steps of a path from its initial state, in a form that means the same in every worker. */
-export type Route = readonly (readonly [instance: number, messageHash: number, outcome: number])[];
+export type PortableTrace = readonly (readonly [instance: number, messageHash: number, outcome: number])[];
 
-export function routeOf(steps: readonly WalkStep<Ids>[]): Route {
+export function routeOf(steps: readonly WalkStep<Ids>[]): PortableTrace {
   return steps.map(({ choice, outcome }) => [choice.instance.ordinal, choice.content, outcome]);
 }
 
 /** Takes the steps of a route, up to its first failure. */
-export function pathOf(system: ModelSystem, start: number, route: Route): WalkTrace<Ids> {
+export function pathOf(system: ModelSystem, start: number, route: PortableTrace): WalkTrace<Ids> {
   const steps: WalkStep<Ids>[] = [];
   let state = system.starts[start];
   let failure = system.startFailures[start];
@@ -72,11 +72,11 @@ export class RealModel {
     return layout.rowIn(this.#scratch, node);
   }
 
-  messageOn({ steps, layout }: Abstraction, link: number, message: number): Message {
+  messageOn({ steps, layout }: Abstraction, link: number, message: number): LocalMessage {
     return steps.messageOn(link, this.#translate(layout.engine.parts.messageKindAt(link), message));
   }
 
-  sentBy(abstraction: Abstraction, { effect }: WalkStep<Ids>): Message[] {
+  sentBy(abstraction: Abstraction, { effect }: WalkStep<Ids>): LocalMessage[] {
     const { sends = [] } = effect ?? {};
     return sends.flatMap((link, at) =>
       at % 2 === 0 ? this.messageOn(abstraction, link, sends[at + 1]) : [],
@@ -103,13 +103,13 @@ export class RealModel {
   }
 
   /** The other searches evaluate goals outside the constraints too, but no actions. */
-  isEvidence(question: Question, state: Ids, place: Checked): boolean {
+  isEvidence(question: CaseQuery, state: Ids, place: Checked): boolean {
     const counts = place === "inside" || question.about === "state";
     return question.role === "evidence" && counts && this.shows(question, state);
   }
 
   /** Whether a state answers a question with yes. */
-  shows(question: Question, state: Ids): boolean {
+  shows(question: CaseQuery, state: Ids): boolean {
     const { system } = this;
     const { checks } = system.engine;
     system.makeRoom();

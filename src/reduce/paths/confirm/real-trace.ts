@@ -6,11 +6,11 @@ import { EMPTY_LINK } from "../../../engine/parts/part-values.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
 import type { WalkStep, WalkTrace } from "../../../walks/system.ts";
 import type { Graph } from "../graph/graph.ts";
-import { type Message, NO_BUDGET } from "../local/calls.ts";
+import { type LocalMessage, NO_BUDGET } from "../local/calls.ts";
 import { BUDGETS } from "../local/layout.ts";
-import type { Question } from "../questions.ts";
-import { COST, type Work } from "../work.ts";
-import { type Answered, nodesReadBy } from "./follow.ts";
+import type { CaseQuery } from "../questions.ts";
+import { COST, type WorkMeter } from "../work.ts";
+import { type ReplayedBehaviour, nodesReadBy } from "./follow.ts";
 import { RankedQueue } from "./ranked-queue.ts";
 import type { RealModel } from "./real-model.ts";
 
@@ -23,21 +23,21 @@ const COPIES_MAX = 2;
 interface Script {
   /** By node: its rows in turn, each with the budget that the step to it spends. */
   readonly rows: { readonly values: readonly number[]; readonly budget: number }[][];
-  readonly messages: Set<Message>;
+  readonly messages: Set<LocalMessage>;
 }
 
 /** A real state, with the way to it. */
-export interface Reached {
+export interface ReachedRealState {
   readonly ids: Ids;
-  readonly last: { readonly from: Reached; readonly step: WalkStep<Ids> } | null;
+  readonly last: { readonly from: ReachedRealState; readonly step: WalkStep<Ids> } | null;
 }
 
-interface State extends Reached {
+interface State extends ReachedRealState {
   /** By node: how many rows of the script it has had. */
   readonly done: readonly number[];
 }
 
-function scriptOf(graph: Graph, { last, nodes, message }: Answered): Script {
+function scriptOf(graph: Graph, { last, nodes, message }: ReplayedBehaviour): Script {
   const script: Script = {
     rows: graph.nodes.map(() => []),
     messages: new Set(message === null ? [] : [message]),
@@ -64,11 +64,11 @@ export class RealTrace {
   readonly #real: RealModel;
   readonly #graph: Graph;
   readonly #script: Script;
-  readonly #work: Work;
+  readonly #work: WorkMeter;
   readonly #queue = new RankedQueue<State>();
   readonly #seen = new Set<string>();
 
-  constructor(real: RealModel, graph: Graph, answered: Answered, work: Work) {
+  constructor(real: RealModel, graph: Graph, answered: ReplayedBehaviour, work: WorkMeter) {
     this.#real = real;
     this.#graph = graph;
     this.#script = scriptOf(graph, answered);
@@ -76,7 +76,7 @@ export class RealTrace {
   }
 
   /** Returns a path that ends with any failure, or with evidence for the question; null if it finds none. */
-  search(start: number, question: Question): WalkTrace<Ids> | null {
+  search(start: number, question: CaseQuery): WalkTrace<Ids> | null {
     const { system } = this.#real;
     const pathTo = (state: State, failure: string | null): WalkTrace<Ids> => ({
       start,
@@ -185,7 +185,7 @@ export class RealTrace {
   }
 }
 
-export function stepsTo(end: Reached): WalkStep<Ids>[] {
+export function stepsTo(end: ReachedRealState): WalkStep<Ids>[] {
   const steps: WalkStep<Ids>[] = [];
   for (let { last } = end; last !== null; last = last.from.last) steps.unshift(last.step);
   return steps;

@@ -4,7 +4,7 @@
  * Source: the loop formulas of Lin, Zhao, "ASSAT: computing answer sets of a logic program by SAT solvers", AIJ 157, 2004.
  */
 import { type Literal, not } from "../sat/cnf.ts";
-import type { Solver } from "../sat/solver.ts";
+import type { SatSolver } from "../sat/solver.ts";
 import { type Circuit, isSupported } from "./circuit.ts";
 
 /** One circle gets clauses for several of its gates, with about this many literals in all. */
@@ -13,7 +13,7 @@ const LITERALS_MAX = 5000;
 /** Returns clauses that exclude the solver's model. `from` is a gate that is true in it, but has no support. */
 export function clausesAgainstCircle(
   circuit: Circuit,
-  solver: Solver,
+  solver: SatSolver,
   support: Int32Array,
   from: Literal,
 ): Literal[][] {

@@ -7,8 +7,8 @@
  */
 import { addTo, cached } from "../../../base/maps.ts";
 import { ABSENT, PairMap } from "../../sets/tables.ts";
-import type { Edge, Graph, Move, Offer, Vertex } from "../graph/graph.ts";
-import type { Label, Message } from "../local/calls.ts";
+import type { Edge, Graph, GraphMove, CandidateStep, Vertex } from "../graph/graph.ts";
+import type { EdgeLabel, LocalMessage } from "../local/calls.ts";
 import type { Literal } from "../sat/cnf.ts";
 import { Circuit, FALSE, GATE, TRUE } from "./circuit.ts";
 
@@ -21,7 +21,7 @@ export interface Fact {
   readonly value: number;
 }
 
-export class Formula {
+export class CaseFormula {
   readonly graph: Graph;
   readonly circuit = new Circuit();
   /** By vertex: the node comes there; it ends there, having made its spends. */
@@ -38,12 +38,12 @@ export class Formula {
   /** By edge: the gates of its messages and of its reads, or UNKNOWN. */
   readonly #received: Int32Array;
   readonly #read: Int32Array;
-  readonly #cellGates = new Map<Label, Literal>();
-  readonly #updateGates = new Map<Message, Literal>();
+  readonly #cellGates = new Map<EdgeLabel, Literal>();
+  readonly #updateGates = new Map<LocalMessage, Literal>();
   /** By vertex: the edges to it that write weak places. */
   readonly #writers: Edge[][];
   /** The gates that are open, but not yet defined. */
-  readonly #openMessages: Message[] = [];
+  readonly #openMessages: LocalMessage[] = [];
   readonly #openFacts: Literal[] = [];
   readonly #weakCountMax: number;
 
@@ -79,7 +79,7 @@ export class Formula {
     if (!this.isRoot(vertex)) this.circuit.define(this.visited[vertex.id], GATE.or, entries);
   }
 
-  #defineMove(move: Move, isSpent: readonly Literal[]): void {
+  #defineMove(move: GraphMove, isSpent: readonly Literal[]): void {
     const { circuit } = this;
     const taken = this.taken[move.id];
     const inputs = [this.visited[move.from.id], this.#someWayOf(move)];
@@ -93,7 +93,7 @@ export class Formula {
   }
 
   /** The conditions of some edge of a move are met. */
-  #someWayOf({ edges }: Move): Literal {
+  #someWayOf({ edges }: GraphMove): Literal {
     if (edges.some(({ label, messages }) => messages === null && !hasReads(label))) return TRUE;
     const messages: Literal[] = [];
     const reading: Edge[] = [];
@@ -108,13 +108,13 @@ export class Formula {
    * Lemmas 13 and 15: a real step makes its updates at once. So the shared nodes have taken those of the edge that the move
    * has used. This is no input of the move, because neither event comes before the other.
    */
-  #demandUpdates({ id, edges }: Move): void {
+  #demandUpdates({ id, edges }: GraphMove): void {
     const { circuit } = this;
     const areMade = ({ label }: Edge): Literal => circuit.and(label.updates.map((one) => this.#isMade(one)));
     circuit.cnf.addImplication(this.taken[id], this.#someEdge(edges, areMade));
   }
 
-  #isMade(update: Message): Literal {
+  #isMade(update: LocalMessage): Literal {
     return cached(this.#updateGates, update, () => {
       const moves = this.graph.nodes[update.node].vertices
         .flatMap(({ loop, exits }) => [loop, ...exits])
@@ -123,7 +123,7 @@ export class Formula {
     });
   }
 
-  #isOn({ id, from, to }: Move): Literal {
+  #isOn({ id, from, to }: GraphMove): Literal {
     return from === to ? this.visited[from.id] : this.taken[id];
   }
 
@@ -136,8 +136,8 @@ export class Formula {
   }
 
   /** One of these steps is enabled at the end of the paths. */
-  someOffer(offers: readonly Offer[]): Literal {
-    const conditionsOf = ({ from, label, messages }: Offer): Conditions => [
+  someOffer(offers: readonly CandidateStep[]): Literal {
+    const conditionsOf = ({ from, label, messages }: CandidateStep): Conditions => [
       this.#anyMessage(messages),
       this.isLast[from.id],
       this.#reads(from, label),
@@ -174,11 +174,11 @@ export class Formula {
     return circuit.or(ways);
   }
 
-  #anyMessage(messages: readonly Message[] | null): Literal {
+  #anyMessage(messages: readonly LocalMessage[] | null): Literal {
     return messages === null ? TRUE : this.circuit.or(messages.map((message) => this.#message(message)));
   }
 
-  #reads(vertex: Vertex, label: Label): Literal {
+  #reads(vertex: Vertex, label: EdgeLabel): Literal {
     if (!hasReads(label)) return TRUE;
     const { weakReads, cellReads } = label;
     const gates =
@@ -189,7 +189,7 @@ export class Formula {
   }
 
   /** Lemma 15: at some time, the shared cells have the values that a step reads. */
-  #cellsHave({ cellReads }: Label): Literal {
+  #cellsHave({ cellReads }: EdgeLabel): Literal {
     const { abstraction, nodes } = this.graph;
     const fitting = nodes[abstraction.layout.nodes.cells.index].vertices.filter(({ core }) =>
       cellReads.every((word, at) => at % 2 === 1 || core.values[word] === cellReads[at + 1]),
@@ -197,7 +197,7 @@ export class Formula {
     return this.circuit.or(fitting.map(({ id }) => this.visited[id]));
   }
 
-  #message(message: Message): Literal {
+  #message(message: LocalMessage): Literal {
     if (this.#messageGates[message.id] === UNKNOWN) {
       const isInitial = this.graph.initialMessages.has(message);
       this.#messageGates[message.id] = isInitial ? TRUE : this.circuit.open();
@@ -222,7 +222,7 @@ export class Formula {
     return gate === ABSENT ? undefined : gate;
   }
 
-  gateOfMessage({ id }: Message): Literal | undefined {
+  gateOfMessage({ id }: LocalMessage): Literal | undefined {
     return this.#messageGates[id] === UNKNOWN ? undefined : this.#messageGates[id];
   }
 
@@ -235,7 +235,7 @@ export class Formula {
     }
   }
 
-  #defineMessage(message: Message): void {
+  #defineMessage(message: LocalMessage): void {
     const gate = this.#messageGates[message.id];
     const edges = this.graph.senders[message.id]!;
     const loops = new Map<Vertex, Edge[]>();
@@ -273,15 +273,15 @@ function newMap(): Map<Literal, Literal[]> {
 }
 
 /** Returns the bit of the spend that a move makes, or 0. */
-function bitOf({ from, to }: Move): number {
+function bitOf({ from, to }: GraphMove): number {
   return from.spent ^ to.spent;
 }
 
-function hasReads({ weakReads, cellReads }: Label): boolean {
+function hasReads({ weakReads, cellReads }: EdgeLabel): boolean {
   return weakReads.length + cellReads.length > 0;
 }
 
-function writes({ weakWrites }: Label, weakIndex: number, value: number): boolean {
+function writes({ weakWrites }: EdgeLabel, weakIndex: number, value: number): boolean {
   for (let at = 0; at < weakWrites.length; at += 2)
     if (weakWrites[at] === weakIndex) return weakWrites[at + 1] === value;
   return false;

@@ -4,12 +4,12 @@ import { Scoped } from "../../../spec/scoped.ts";
 import type { Vertex } from "../graph/graph.ts";
 import type { Field } from "../local/fields.ts";
 import { type Cnf, type Literal, not } from "../sat/cnf.ts";
-import { type ProofListener, Solver } from "../sat/solver.ts";
+import { type ProofListener, SatSolver } from "../sat/solver.ts";
 import { gateImages } from "../symmetry/gate-images.ts";
-import type { Work } from "../work.ts";
+import type { WorkMeter } from "../work.ts";
 import { clausesAgainstCircle } from "./circles.ts";
 import { FALSE, isSupported } from "./circuit.ts";
-import type { Formula } from "./formula.ts";
+import type { CaseFormula } from "./formula.ts";
 import { OnePath } from "./one-path.ts";
 
 /** Set by the tests that verify the solver's refutations. It is called for each formula. */
@@ -29,22 +29,22 @@ export interface Paths {
 }
 
 export class Models {
-  readonly formula: Formula;
+  readonly formula: CaseFormula;
   readonly onePath: OnePath;
-  readonly #work: Work;
-  readonly #solver: Solver;
+  readonly #work: WorkMeter;
+  readonly #solver: SatSolver;
   /** The gates of all moves and last vertices. */
   readonly #choices: readonly Literal[];
 
   /** The caller must add no further gate to the formula. `stabilizers` returns renamings that fix each spend of the case. */
-  constructor(formula: Formula, stabilizers: () => readonly Renaming[], work: Work) {
+  constructor(formula: CaseFormula, stabilizers: () => readonly Renaming[], work: WorkMeter) {
     const { cnf } = formula.circuit;
     this.formula = formula;
     this.onePath = new OnePath(formula);
     formula.close();
     this.#work = work;
     this.#choices = [...formula.isLast.filter((gate) => gate !== FALSE), ...formula.taken];
-    this.#solver = new Solver(cnf, {
+    this.#solver = new SatSolver(cnf, {
       onWork: (amount) => work.add(amount),
       symmetry: {
         afterConflicts: conflictsWithoutSymmetry.value,

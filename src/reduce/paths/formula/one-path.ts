@@ -3,10 +3,10 @@
  * graph at most once, or ends in it. Inside a component it may repeat vertices, so the clauses for that are added on demand.
  */
 import { componentFinder } from "../../../base/components.ts";
-import type { Move, NodeGraph, Vertex } from "../graph/graph.ts";
+import type { GraphMove, LocalStateGraph, Vertex } from "../graph/graph.ts";
 import { type Literal, not } from "../sat/cnf.ts";
 import { FALSE } from "./circuit.ts";
-import type { Formula } from "./formula.ts";
+import type { CaseFormula } from "./formula.ts";
 
 /** The clauses that only help the solver are quadratic, so a node with more components does without them. */
 const HELPED_COMPONENTS_MAX = 4000;
@@ -22,10 +22,10 @@ export class OnePath {
   readonly componentOf: Int32Array;
   /** The vertices whose component has other vertices. */
   readonly inCycles: Vertex[] = [];
-  readonly #formula: Formula;
+  readonly #formula: CaseFormula;
   readonly #findComponents: ReturnType<typeof componentFinder>;
 
-  constructor(formula: Formula) {
+  constructor(formula: CaseFormula) {
     const { vertices, nodes } = formula.graph;
     this.#formula = formula;
     this.componentOf = new Int32Array(vertices.length);
@@ -38,14 +38,14 @@ export class OnePath {
     for (const node of nodes) this.#addClauses(node);
   }
 
-  #components(of: readonly Vertex[], passes: (move: Move) => boolean): Vertex[][] {
+  #components(of: readonly Vertex[], passes: (move: GraphMove) => boolean): Vertex[][] {
     const { vertices } = this.#formula.graph;
     const ids = Int32Array.from(of, ({ id }) => id);
     const found = this.#findComponents(ids, (vertex, exit) => passes(vertices[vertex].exits[exit]));
     return Array.from(found, (members) => Array.from(members, (id) => vertices[id]));
   }
 
-  #addClauses({ vertices }: NodeGraph): void {
+  #addClauses({ vertices }: LocalStateGraph): void {
     const { circuit, isLast } = this.#formula;
     const components = this.#components(vertices, () => true);
     for (const [number, members] of components.entries())
@@ -79,7 +79,7 @@ export class OnePath {
     for (const { id } of members) circuit.cnf.addImplication(visited[id], isEntered);
   }
 
-  #isInner({ from, to }: Move): boolean {
+  #isInner({ from, to }: GraphMove): boolean {
     return this.componentOf[from.id] === this.componentOf[to.id];
   }
 
@@ -113,7 +113,7 @@ export class OnePath {
   /** Returns a clause that each walk satisfies and this model does not; null if the model's moves form walks. */
   clauseAgainst(isTrue: (gate: Literal) => boolean): Literal[] | null {
     const { visited, taken } = this.#formula;
-    const isTaken = (move: Move): boolean => this.#isInner(move) && isTrue(taken[move.id]);
+    const isTaken = (move: GraphMove): boolean => this.#isInner(move) && isTrue(taken[move.id]);
     const onPaths = this.inCycles.filter(({ id }) => isTrue(visited[id]));
     for (const members of this.#components(onPaths, isTaken)) {
       const exits = this.#exitsOf(members);
@@ -139,7 +139,7 @@ export class OnePath {
   }
 
   /** Returns the moves that leave the vertices which the model reaches after an exit, within the component of `member`. */
-  #border({ to }: Exit, member: Vertex, isTaken: (move: Move) => boolean): Literal[] {
+  #border({ to }: Exit, member: Vertex, isTaken: (move: GraphMove) => boolean): Literal[] {
     if (to === null || this.componentOf[to.id] !== this.componentOf[member.id]) return [];
     const reached = new Set([to]);
     for (const { exits } of reached) for (const move of exits) if (isTaken(move)) reached.add(move.to);

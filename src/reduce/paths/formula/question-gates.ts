@@ -8,15 +8,15 @@ import { addTo, cached, groups } from "../../../base/maps.ts";
 import type { Check, CheckInstance } from "../../../engine/properties/check.ts";
 import type { Renaming } from "../../../engine/symmetry/renamings.ts";
 import type { Vertex } from "../graph/graph.ts";
-import type { Answer } from "../local/answers.ts";
-import { BUDGETS, type Place } from "../local/layout.ts";
-import { type Branch, type Memoized, resultOf } from "../local/tree.ts";
+import type { PredicateValue } from "../local/answers.ts";
+import { BUDGETS, type Column } from "../local/layout.ts";
+import { type TreeBranch, type MemoizedFunction, resultOf } from "../local/tree.ts";
 import { Unfit } from "../obstacles.ts";
-import type { Question } from "../questions.ts";
+import type { CaseQuery } from "../questions.ts";
 import type { Literal } from "../sat/cnf.ts";
-import { COST, type Work } from "../work.ts";
+import { COST, type WorkMeter } from "../work.ts";
 import { FALSE, TRUE } from "./circuit.ts";
-import type { Formula } from "./formula.ts";
+import type { CaseFormula } from "./formula.ts";
 
 /** Some of the vertices at which a node can end. */
 interface Ends {
@@ -26,15 +26,15 @@ interface Ends {
   gate: Literal | null;
 }
 
-export class QuestionGates {
-  readonly #formula: Formula;
+export class QueryGates {
+  readonly #formula: CaseFormula;
   readonly #symmetries: readonly Renaming[];
-  readonly #work: Work;
+  readonly #work: WorkMeter;
   /** By node. */
   readonly #allEnds: readonly Ends[];
 
   /** `symmetries` are renamings that map the case to itself. */
-  constructor(formula: Formula, symmetries: readonly Renaming[], work: Work) {
+  constructor(formula: CaseFormula, symmetries: readonly Renaming[], work: WorkMeter) {
     this.#formula = formula;
     this.#symmetries = symmetries;
     this.#work = work;
@@ -46,7 +46,7 @@ export class QuestionGates {
   }
 
   /** Returns a gate that is true in the model of each behaviour which ends with the answer "yes", up to a symmetry. */
-  of(question: Question): Literal {
+  of(question: CaseQuery): Literal {
     const formula = this.#formula;
     switch (question.about) {
       case "error":
@@ -61,7 +61,7 @@ export class QuestionGates {
   }
 
   /** Of the instances that a symmetry of the case exchanges, one is enough. That needs equivariance (symmetry/equivariance.ts). */
-  #someInstance(check: Check, gateOf: (test: Memoized<Answer>) => Literal): Literal {
+  #someInstance(check: Check, gateOf: (test: MemoizedFunction<PredicateValue>) => Literal): Literal {
     const { circuit, graph } = this.#formula;
     const isFirst = (instance: CheckInstance): boolean =>
       this.#symmetries.every((renaming) => check.renamed.of(instance, renaming)!.ordinal >= instance.ordinal);
@@ -69,15 +69,15 @@ export class QuestionGates {
     return circuit.or(tests.map(gateOf));
   }
 
-  #endsWith(test: Memoized<Answer>, wanted: readonly Answer["value"][]): Literal {
+  #endsWith(test: MemoizedFunction<PredicateValue>, wanted: readonly PredicateValue["value"][]): Literal {
     const { circuit, graph } = this.#formula;
     if (this.#allEnds.some(({ vertices }) => vertices.length === 0)) return FALSE;
     const ends = this.#allEnds.slice();
-    const valueAt = ({ node, offset }: Place): number =>
+    const valueAt = ({ node, offset }: Column): number =>
       node === BUDGETS ? graph.spends.rests[offset] : ends[node].vertices[0].core.values[offset];
     // The leaves that differ only in the node which was read last share a gate.
     const lastsByOthers = new Map<Literal, Literal[]>();
-    const visit = (branch: Branch<Answer>, lastNode: number): void => {
+    const visit = (branch: TreeBranch<PredicateValue>, lastNode: number): void => {
       if (branch.isUnknown) branch.grow(test.evaluate, valueAt);
       const { read, leaf } = branch;
       if (read === null) {
@@ -102,23 +102,23 @@ export class QuestionGates {
     return ends.gate;
   }
 
-  #valueOf({ value }: Answer): Answer["value"] {
+  #valueOf({ value }: PredicateValue): PredicateValue["value"] {
     this.#work.add(COST.leaf);
     return value;
   }
 
   /** An instance of a step property must read only one node, and hold on the steps of all others. */
-  #failsOnMove(test: Memoized<Answer>, check: Check): Literal {
+  #failsOnMove(test: MemoizedFunction<PredicateValue>, check: Check): Literal {
     const formula = this.#formula;
     const { nodes, abstraction, spends } = formula.graph;
-    const initialValueAt = ({ node, offset }: Place): number =>
+    const initialValueAt = ({ node, offset }: Column): number =>
       node === BUDGETS ? spends.amounts[offset] : nodes[node].vertices[0].core.values[offset];
     resultOf(test, initialValueAt);
     const node = Math.max(0, test.root.read?.node ?? 0);
     const holds = (from: Vertex, to: Vertex): boolean => {
-      const valueAt = (place: Place): number =>
+      const valueAt = (place: Column): number =>
         place.node === node ? (place.isAfter ? to : from).core.values[place.offset] : initialValueAt(place);
-      const onRead = (place: Place): void => {
+      const onRead = (place: Column): void => {
         if (place.node !== node)
           throw new Unfit(
             `the step property ${check.name} reads a budget or several nodes`,

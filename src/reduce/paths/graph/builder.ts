@@ -7,34 +7,34 @@ import { addTo } from "../../../base/maps.ts";
 import { ABSENT, PairMap } from "../../sets/tables.ts";
 import type { Abstraction } from "../abstraction.ts";
 import {
-  type Call,
-  type CallResult,
-  type Label,
-  type Message,
+  type LocalCall,
+  type LocalCallResult,
+  type EdgeLabel,
+  type LocalMessage,
   NO_BUDGET,
-  type Outcome,
+  type LocalOutcome,
   UNREAD,
   UPDATE,
 } from "../local/calls.ts";
 import { titleOf } from "../local/fields.ts";
-import { BUDGETS, type Place } from "../local/layout.ts";
-import type { Row } from "../local/rows.ts";
-import type { Branch } from "../local/tree.ts";
+import { BUDGETS, type Column } from "../local/layout.ts";
+import type { NodeRow } from "../local/rows.ts";
+import type { TreeBranch } from "../local/tree.ts";
 import { LOWER_BOUNDS, Unfit } from "../obstacles.ts";
-import { COST, type Work } from "../work.ts";
+import { COST, type WorkMeter } from "../work.ts";
 import { Causes } from "./causes.ts";
 import { Constraints } from "./constraints.ts";
 import {
   ACTION_FACT,
   type Edge,
   type Graph,
-  Move,
-  type Offer,
-  type Reader,
+  GraphMove,
+  type CandidateStep,
+  type WaitingEvaluation,
   Vertex,
-  WeakValues,
+  ValueSet,
 } from "./graph.ts";
-import { CaseSpends, type Spend } from "./spends.ts";
+import { BudgetedSteps, type BudgetedStep } from "./spends.ts";
 
 /** Repeated messages can make a graph infinite, for example if a node counts them. These limits end such a graph. */
 const NODE_VERTICES_MAX = 20_000;
@@ -45,18 +45,18 @@ const CELL_VERTICES_MAX = 300;
 
 export interface GraphRequest {
   readonly start: Int32Array;
-  readonly spends: readonly Spend[];
+  readonly spends: readonly BudgetedStep[];
   /** The ordinals of the actions whose steps the graph lists in `watched`. */
   readonly watched: readonly number[];
 }
 
-export function graphOf(abstraction: Abstraction, request: GraphRequest, work: Work): Graph {
+export function graphOf(abstraction: Abstraction, request: GraphRequest, work: WorkMeter): Graph {
   return new Builder(emptyGraph(abstraction, request), work).build();
 }
 
 function emptyGraph(abstraction: Abstraction, { start, spends: all, watched }: GraphRequest): Graph {
   const { layout, subject } = abstraction;
-  const spends = new CaseSpends(all, layout.amountsIn(start));
+  const spends = new BudgetedSteps(all, layout.amountsIn(start));
   const actionCount = subject.engine.model.actions.length;
   return {
     abstraction,
@@ -82,25 +82,25 @@ function emptyGraph(abstraction: Abstraction, { start, spends: all, watched }: G
 
 class Builder {
   readonly #graph: Graph;
-  readonly #work: Work;
+  readonly #work: WorkMeter;
   readonly #causes: Causes;
   readonly #constraints: Constraints;
   /** By node: the calls without a message, and then those of the messages that are sent so far. */
-  readonly #calls: Call[][];
+  readonly #calls: LocalCall[][];
   readonly #vertexIds = new PairMap();
   readonly #moveIds = new PairMap();
   readonly #edgeIds = new PairMap();
   /** The weak places that have a value which their readers have not seen, once for each such value. */
   readonly #grown: { readonly vertex: Vertex; readonly weakIndex: number }[] = [];
   /** The evaluations that have read the shared cells. They have seen the first `#cellsSeenCount` vertices of these. */
-  readonly #cellReaders: Reader[] = [];
+  readonly #cellReaders: WaitingEvaluation[] = [];
   #cellsSeenCount = 0;
   readonly #cellVertices: readonly Vertex[];
   /** By budget: the engine's bit for it. */
   readonly #budgetBits: readonly number[];
   readonly #isWatched: Uint8Array;
 
-  constructor(graph: Graph, work: Work) {
+  constructor(graph: Graph, work: WorkMeter) {
     const { steps, layout } = graph.abstraction;
     const { parts, transitions, model } = layout.engine;
     this.#graph = graph;
@@ -169,7 +169,7 @@ class Builder {
   }
 
   /** Follows the tree of a call from a branch on, with all values that the vertex has so far. */
-  #evaluate(vertex: Vertex, call: Call, from: Branch<CallResult>, cells: readonly number[] | null): void {
+  #evaluate(vertex: Vertex, call: LocalCall, from: TreeBranch<LocalCallResult>, cells: readonly number[] | null): void {
     const { values } = vertex.core;
     let branch = from;
     for (;;) {
@@ -184,7 +184,7 @@ class Builder {
   }
 
   /** Continues an evaluation with each value that its next read can find. */
-  #branchOut(reader: Reader, { node, offset, weakIndex }: Place): void {
+  #branchOut(reader: WaitingEvaluation, { node, offset, weakIndex }: Column): void {
     const { vertex, call, branch, cells } = reader;
     if (node === BUDGETS) {
       const { rests, amounts } = this.#graph.spends;
@@ -201,7 +201,7 @@ class Builder {
     }
   }
 
-  #grow(branch: Branch<CallResult>, { vertex, call, cells }: Reader): void {
+  #grow(branch: TreeBranch<LocalCallResult>, { vertex, call, cells }: WaitingEvaluation): void {
     branch.grow(call.evaluate, ({ node, offset, weakIndex }) => {
       if (node === BUDGETS) return this.#graph.spends.rests[offset];
       if (node !== vertex.node) return (cells ?? this.#cellVertices[0].core.values)[offset];
@@ -209,7 +209,7 @@ class Builder {
     });
   }
 
-  #take(vertex: Vertex, call: Call, { outcomes, boundsHit }: CallResult): void {
+  #take(vertex: Vertex, call: LocalCall, { outcomes, boundsHit }: LocalCallResult): void {
     const { facts } = this.#graph;
     this.#work.add(COST.step);
     if (call.action !== UPDATE) {
@@ -235,7 +235,7 @@ class Builder {
     return spent === this.#graph.nodes[node].own;
   }
 
-  #noteOutcome(vertex: Vertex, call: Call, outcome: Outcome): void {
+  #noteOutcome(vertex: Vertex, call: LocalCall, outcome: LocalOutcome): void {
     const { facts, watched } = this.#graph;
     facts.ofActions[call.action] |= ACTION_FACT.hadOutcome | (outcome.wrote ? ACTION_FACT.wrote : 0);
     if (this.#isWatched[call.action] === 1 && this.#mayFollowCase(vertex, outcome.label))
@@ -243,14 +243,14 @@ class Builder {
   }
 
   /** Whether a step may be possible once all spends of the case are made. */
-  #mayFollowCase(vertex: Vertex, { budget, amount }: Label): boolean {
+  #mayFollowCase(vertex: Vertex, { budget, amount }: EdgeLabel): boolean {
     if (!this.#hasMadeAllSpends(vertex)) return false;
     const rest = this.#graph.spends.rests[budget];
     return budget === NO_BUDGET || (rest > 0 && (amount === UNREAD || amount === rest));
   }
 
   /** A spend is an edge only if the case has it. If it may follow the case, it leads to a further one. */
-  #takeSpend(vertex: Vertex, call: Call, outcome: Outcome, core: Row): void {
+  #takeSpend(vertex: Vertex, call: LocalCall, outcome: LocalOutcome, core: NodeRow): void {
     const { abstraction, spends, facts, furtherSpends, nodes } = this.#graph;
     const { label } = outcome;
     const spend = abstraction.spends.of(vertex.core, core, label.budget, label.amount);
@@ -263,7 +263,7 @@ class Builder {
   }
 
   /** `bit` is that of the step's spend, or 0. */
-  #addStep(from: Vertex, { message }: Call, label: Label, core: Row, bit: number): void {
+  #addStep(from: Vertex, { message }: LocalCall, label: EdgeLabel, core: NodeRow, bit: number): void {
     const causes = from.causes | this.#causes.of(message) | this.#causes.ofSpend(bit);
     const move =
       core === from.core && bit === 0 ? from.loop : this.#moveTo(from, core, from.spent | bit, causes);
@@ -281,13 +281,13 @@ class Builder {
     else edge.messages?.push(message);
   }
 
-  #moveTo(from: Vertex, core: Row, spent: number, causes: number): Move {
+  #moveTo(from: Vertex, core: NodeRow, spent: number, causes: number): GraphMove {
     const { vertices, moves } = this.#graph;
     const vertexId = this.#vertexIds.get(core.id, spent);
     const to = vertexId === ABSENT ? this.#addVertex(core, spent, causes) : vertices[vertexId];
     const moveId = this.#moveIds.get(from.id, to.id);
     if (moveId !== ABSENT) return moves[moveId];
-    const move = new Move(this.#moveIds.set(from.id, to.id, moves.length), from, to);
+    const move = new GraphMove(this.#moveIds.set(from.id, to.id, moves.length), from, to);
     moves.push(move);
     from.exits.push(move);
     to.entries.push(move);
@@ -295,10 +295,10 @@ class Builder {
     return move;
   }
 
-  #addVertex(core: Row, spent: number, causes: number): Vertex {
+  #addVertex(core: NodeRow, spent: number, causes: number): Vertex {
     const { vertices, nodes, abstraction } = this.#graph;
     const vertex = new Vertex(this.#vertexIds.set(core.id, spent, vertices.length), core, spent, causes);
-    for (const _ of abstraction.layout.weakPlaces[core.node]) vertex.weak.push(new WeakValues());
+    for (const _ of abstraction.layout.weakPlaces[core.node]) vertex.weak.push(new ValueSet());
     vertices.push(vertex);
     if (nodes[core.node].vertices.push(vertex) > NODE_VERTICES_MAX)
       throw new Unfit(
@@ -327,7 +327,7 @@ class Builder {
   }
 
   /** Lets the values of the weak places that a label does not write flow along its move. */
-  #keepValues(move: Move, { weakWrites }: Label): void {
+  #keepValues(move: GraphMove, { weakWrites }: EdgeLabel): void {
     const { from, to, keeps } = move;
     for (let weakIndex = 0, written = 0; weakIndex < from.weak.length; weakIndex++) {
       if (keeps.length === weakIndex) keeps.push(false);
@@ -340,7 +340,7 @@ class Builder {
     }
   }
 
-  #addMessage(message: Message, causes: number): void {
+  #addMessage(message: LocalMessage, causes: number): void {
     const { senders, messages } = this.#graph;
     while (senders.length <= message.id) senders.push(undefined);
     senders[message.id] = [];
@@ -351,7 +351,7 @@ class Builder {
 
   #crowdedCells(): Unfit {
     const { layout } = this.#graph.abstraction;
-    const countAt = ({ offset }: Place): number =>
+    const countAt = ({ offset }: Column): number =>
       new Set(this.#cellVertices.map(({ core }) => core.values[offset])).size;
     const [most] = layout.places[layout.nodes.cells.index].toSorted((a, b) => countAt(b) - countAt(a));
     const { name, place } = most.field!.variable;
@@ -373,6 +373,6 @@ class Builder {
   }
 }
 
-function offerOf(from: Vertex, { message }: Call, { label }: Outcome): Offer {
+function offerOf(from: Vertex, { message }: LocalCall, { label }: LocalOutcome): CandidateStep {
   return { from, label, messages: message && [message] };
 }

@@ -5,43 +5,43 @@
  *
  * The first way to a vertex or a message gives its causes. A later way may need fewer, so they are only right after `settle`.
  */
-import type { Call, Message } from "../local/calls.ts";
+import type { LocalCall, LocalMessage } from "../local/calls.ts";
 import type { Edge, Graph, Vertex } from "./graph.ts";
 
-export interface Delivery {
+export interface WaitingDelivery {
   readonly vertex: Vertex;
-  readonly call: Call;
+  readonly call: LocalCall;
 }
 
 export class Causes {
   readonly #graph: Graph;
   /** By the id of a message. */
   readonly #ofMessages: number[] = [];
-  #waiting: Delivery[] = [];
+  #waiting: WaitingDelivery[] = [];
 
   constructor(graph: Graph) {
     this.#graph = graph;
   }
 
-  of(message: Message | null): number {
+  of(message: LocalMessage | null): number {
     return message === null ? 0 : this.#ofMessages[message.id];
   }
 
   /** Call this when a message is first sent. */
-  begin(message: Message, causes: number): void {
+  begin(message: LocalMessage, causes: number): void {
     while (this.#ofMessages.length <= message.id) this.#ofMessages.push(0);
     this.#ofMessages[message.id] = causes;
   }
 
   /** Returns whether a call may be tried at a vertex now. Otherwise `settle` may return it later. */
-  admits(vertex: Vertex, call: Call): boolean {
+  admits(vertex: Vertex, call: LocalCall): boolean {
     if (!this.#mustWait(vertex, call)) return true;
     this.#waiting.push({ vertex, call });
     return false;
   }
 
   /** Lowers the causes until every edge keeps them true. Returns the deliveries that no longer wait. */
-  settle(): Delivery[] {
+  settle(): WaitingDelivery[] {
     if (this.#waiting.length === 0) return [];
     for (let hasLowered = true; hasLowered;) {
       hasLowered = false;
@@ -53,7 +53,7 @@ export class Causes {
     return released;
   }
 
-  #mustWait({ node, spent }: Vertex, { message }: Call): boolean {
+  #mustWait({ node, spent }: Vertex, { message }: LocalCall): boolean {
     return (this.of(message) & this.#graph.nodes[node].own & ~spent) !== 0;
   }
 

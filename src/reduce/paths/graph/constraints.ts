@@ -4,10 +4,10 @@
  * No formula mentions a constraint.
  */
 import { groups } from "../../../base/maps.ts";
-import type { Answer } from "../local/answers.ts";
-import { BUDGETS, type Place } from "../local/layout.ts";
-import type { Branch, Memoized } from "../local/tree.ts";
-import { COST, type Work } from "../work.ts";
+import type { PredicateValue } from "../local/answers.ts";
+import { BUDGETS, type Column } from "../local/layout.ts";
+import type { TreeBranch, MemoizedFunction } from "../local/tree.ts";
+import { COST, type WorkMeter } from "../work.ts";
 import type { Graph, Vertex } from "./graph.ts";
 
 /** After this many combinations of values, a vertex counts as inside. */
@@ -15,14 +15,14 @@ const COMBINATIONS_MAX = 5000;
 
 export class Constraints {
   readonly #graph: Graph;
-  readonly #work: Work;
-  readonly #tests: readonly Memoized<Answer>[];
+  readonly #work: WorkMeter;
+  readonly #tests: readonly MemoizedFunction<PredicateValue>[];
   #excluded: Vertex[] = [];
   /** The number of vertices when the excluded ones were last tested. */
   #testedAt = 0;
   #combinationsLeft = 0;
 
-  constructor(graph: Graph, work: Work) {
+  constructor(graph: Graph, work: WorkMeter) {
     const { subject, answers } = graph.abstraction;
     this.#graph = graph;
     this.#work = work;
@@ -47,14 +47,14 @@ export class Constraints {
     return this.#excluded.length < excluded.length;
   }
 
-  #mayHold(test: Memoized<Answer>, vertex: Vertex): boolean {
+  #mayHold(test: MemoizedFunction<PredicateValue>, vertex: Vertex): boolean {
     const sets = this.#graph.nodes.map(({ vertices }, node) => (node === vertex.node ? [vertex] : vertices));
     this.#combinationsLeft = COMBINATIONS_MAX;
     return this.#mayHoldIn(test, test.root, sets);
   }
 
-  #mayHoldIn(test: Memoized<Answer>, branch: Branch<Answer>, sets: readonly (readonly Vertex[])[]): boolean {
-    const valueAt = ({ node, offset }: Place): number =>
+  #mayHoldIn(test: MemoizedFunction<PredicateValue>, branch: TreeBranch<PredicateValue>, sets: readonly (readonly Vertex[])[]): boolean {
+    const valueAt = ({ node, offset }: Column): number =>
       node === BUDGETS ? this.#graph.spends.rests[offset] : sets[node][0].core.values[offset];
     if (branch.isUnknown) branch.grow(test.evaluate, valueAt);
     this.#work.add(COST.leaf);

@@ -3,25 +3,25 @@
  * every worker builds the same formula, and finds the same trace.
  */
 import type { Abstraction } from "../abstraction.ts";
-import type { Call, CallResult, Label, Message } from "../local/calls.ts";
-import type { Row } from "../local/rows.ts";
-import type { Branch } from "../local/tree.ts";
-import type { CaseSpends, Spend } from "./spends.ts";
+import type { LocalCall, LocalCallResult, EdgeLabel, LocalMessage } from "../local/calls.ts";
+import type { NodeRow } from "../local/rows.ts";
+import type { TreeBranch } from "../local/tree.ts";
+import type { BudgetedSteps, BudgetedStep } from "./spends.ts";
 
 /** A node's strong values, and the spends that it has made. */
 export class Vertex {
   /** The position among all vertices of the case. */
   readonly id: number;
   readonly node: number;
-  readonly core: Row;
+  readonly core: NodeRow;
   /** A mask of the case's spends. */
   readonly spent: number;
   /** By weak place. */
-  readonly weak: WeakValues[] = [];
+  readonly weak: ValueSet[] = [];
   /** The steps that stay at this vertex, and those that leave it or enter it. */
-  readonly loop: Move;
-  readonly exits: Move[] = [];
-  readonly entries: Move[] = [];
+  readonly loop: GraphMove;
+  readonly exits: GraphMove[] = [];
+  readonly entries: GraphMove[] = [];
   /** A mask of the spends that have happened whenever a node is here; see causes.ts. */
   causes: number;
   /** Whether a constraint excludes every state with this vertex, so that it has no steps. */
@@ -29,35 +29,35 @@ export class Vertex {
   /** How many of the node's calls the builder has tried here. */
   triedCount = 0;
 
-  constructor(id: number, core: Row, spent: number, causes: number) {
+  constructor(id: number, core: NodeRow, spent: number, causes: number) {
     this.id = id;
     this.node = core.node;
     this.core = core;
     this.spent = spent;
     this.causes = causes;
-    this.loop = new Move(-1, this, this);
+    this.loop = new GraphMove(-1, this, this);
   }
 }
 
 /** The values that a weak place may have at a vertex. */
-export class WeakValues {
+export class ValueSet {
   readonly values: number[] = [];
   /** The evaluations that have read the place. They have seen the first `seenCount` values. */
-  readonly readers: Reader[] = [];
+  readonly readers: WaitingEvaluation[] = [];
   seenCount = 0;
 }
 
 /** An evaluation at a vertex that waits for further values of its next read. */
-export interface Reader {
+export interface WaitingEvaluation {
   readonly vertex: Vertex;
-  readonly call: Call;
-  readonly branch: Branch<CallResult>;
+  readonly call: LocalCall;
+  readonly branch: TreeBranch<LocalCallResult>;
   /** The values of the shared cells, once it has read one. */
   readonly cells: readonly number[] | null;
 }
 
 /** All steps from one vertex to another. */
-export class Move {
+export class GraphMove {
   /** The position among the moves of the case; -1 for a loop. */
   readonly id: number;
   readonly from: Vertex;
@@ -75,20 +75,20 @@ export class Move {
 }
 
 /** A step that is possible at a vertex. */
-export interface Offer {
+export interface CandidateStep {
   readonly from: Vertex;
-  readonly label: Label;
+  readonly label: EdgeLabel;
   /** The step needs one of these messages. Null if it needs none. */
-  messages: Message[] | null;
+  messages: LocalMessage[] | null;
 }
 
 /** The steps of a move that have the same label. */
-export interface Edge extends Offer {
+export interface Edge extends CandidateStep {
   readonly id: number;
-  readonly move: Move;
+  readonly move: GraphMove;
 }
 
-export interface NodeGraph {
+export interface LocalStateGraph {
   /** The first one is where the node starts. */
   readonly vertices: Vertex[];
   /** A mask of the spends that this node makes in the case. */
@@ -98,20 +98,20 @@ export interface NodeGraph {
 export interface Graph {
   readonly abstraction: Abstraction;
   readonly start: Int32Array;
-  readonly spends: CaseSpends;
-  readonly nodes: readonly NodeGraph[];
+  readonly spends: BudgetedSteps;
+  readonly nodes: readonly LocalStateGraph[];
   readonly vertices: Vertex[];
-  readonly moves: Move[];
+  readonly moves: GraphMove[];
   readonly edges: Edge[];
-  readonly initialMessages: ReadonlySet<Message>;
+  readonly initialMessages: ReadonlySet<LocalMessage>;
   /** By the id of a message: the edges that send it. It has no entry for a message that is never in flight. */
   readonly senders: (Edge[] | undefined)[];
   /** All messages that may be in flight. */
-  readonly messages: Message[];
+  readonly messages: LocalMessage[];
   /** The steps that may follow once the case's spends are made: further spends, errors, and those of watched actions. */
-  readonly furtherSpends: Map<Spend, Offer[]>;
-  readonly errors: Map<number, Offer[]>;
-  readonly watched: Map<number, Offer[]>;
+  readonly furtherSpends: Map<BudgetedStep, CandidateStep[]>;
+  readonly errors: Map<number, CandidateStep[]>;
+  readonly watched: Map<number, CandidateStep[]>;
   readonly facts: GraphFacts;
 }
 
@@ -127,7 +127,7 @@ export interface GraphFacts {
 export const ACTION_FACT = { ran: 1, hadOutcome: 2, wrote: 4 } as const;
 
 /** Returns the move from a vertex to this core and these spends, which may be its loop; undefined if there is none. */
-export function moveTo(from: Vertex, core: Row, spent: number): Move | undefined {
+export function moveTo(from: Vertex, core: NodeRow, spent: number): GraphMove | undefined {
   if (core === from.core && spent === from.spent) return from.loop;
   return from.exits.find(({ to }) => to.core === core && to.spent === spent);
 }

@@ -8,32 +8,32 @@ import { cached } from "../../../base/maps.ts";
 import { ignores } from "../../../engine/evaluation/evaluate-spec.ts";
 import { Recorder } from "../../../engine/evaluation/observe.ts";
 import type { FilteredLink } from "../../../engine/ignore/ignored.ts";
-import type { Message } from "../local/calls.ts";
-import { Refinement } from "../local/fields.ts";
-import { BUDGETS, type Layout } from "../local/layout.ts";
+import type { LocalMessage } from "../local/calls.ts";
+import { NeedsRefinement } from "../local/fields.ts";
+import { BUDGETS, type RowLayout } from "../local/layout.ts";
 import { placesOfReads } from "../local/reads.ts";
-import { Branch, type Evaluation, type Memoized, resultOf, type ValueAt } from "../local/tree.ts";
+import { TreeBranch, type LocalEvaluation, type MemoizedFunction, resultOf, type ValueAt } from "../local/tree.ts";
 import { Unfit } from "../obstacles.ts";
-import type { Subject } from "../subject.ts";
-import { COST, type Work } from "../work.ts";
+import type { DecomposedModel } from "../subject.ts";
+import { COST, type WorkMeter } from "../work.ts";
 import type { Graph, Vertex } from "./graph.ts";
 
-interface Test extends Memoized<{ readonly isIgnored: boolean }> {
+interface Test extends MemoizedFunction<{ readonly isIgnored: boolean }> {
   readonly link: FilteredLink;
 }
 
 export class IgnoreTests {
-  readonly #subject: Subject;
-  readonly #layout: Layout;
-  readonly #tests = new Map<Message, Test[]>();
+  readonly #subject: DecomposedModel;
+  readonly #layout: RowLayout;
+  readonly #tests = new Map<LocalMessage, Test[]>();
 
-  constructor(subject: Subject, layout: Layout) {
+  constructor(subject: DecomposedModel, layout: RowLayout) {
     this.#subject = subject;
     this.#layout = layout;
   }
 
   /** Throws if a claim fails on the graphs, even on an impossible step. Another method then decides whether it is false. */
-  expectTrue(graph: Graph, work: Work): void {
+  expectTrue(graph: Graph, work: WorkMeter): void {
     const { messages, nodes } = graph;
     for (const message of messages)
       for (const test of this.#testsOf(message)) {
@@ -52,19 +52,19 @@ export class IgnoreTests {
       }
   }
 
-  #testsOf(message: Message): readonly Test[] {
+  #testsOf(message: LocalMessage): readonly Test[] {
     return cached(this.#tests, message, () =>
       this.#subject.engine.ignored.links
         .filter(({ slot }) => slot === message.link)
         .map((link) => ({
           link,
-          root: new Branch<{ isIgnored: boolean }>(),
+          root: new TreeBranch<{ isIgnored: boolean }>(),
           evaluate: (valueAt: ValueAt) => this.#evaluate(link, message, valueAt),
         })),
     );
   }
 
-  #evaluate(link: FilteredLink, message: Message, valueAt: ValueAt): Evaluation<{ isIgnored: boolean }> {
+  #evaluate(link: FilteredLink, message: LocalMessage, valueAt: ValueAt): LocalEvaluation<{ isIgnored: boolean }> {
     const layout = this.#layout;
     const { engine, evaluator, blankState } = this.#subject;
     const state = blankState.slice();
@@ -77,13 +77,13 @@ export class IgnoreTests {
     );
     const reads = placesOfReads(layout, recorder.reads);
     const weak = reads.find(({ weakIndex }) => weakIndex >= 0);
-    if (weak !== undefined) throw new Refinement(weak.field!, "strong");
+    if (weak !== undefined) throw new NeedsRefinement(weak.field!, "strong");
     return { reads, leaf: { isIgnored } };
   }
 }
 
 /** Tries only the first value of each weak place and of the cells. */
-function isConsumed({ calls }: Message, vertex: Vertex, { nodes, spends }: Graph): boolean {
+function isConsumed({ calls }: LocalMessage, vertex: Vertex, { nodes, spends }: Graph): boolean {
   const valueAt: ValueAt = ({ node, offset, weakIndex }) => {
     if (node === BUDGETS) return spends.rests[offset];
     const { core, weak } = node === vertex.node ? vertex : nodes[node].vertices[0];
@@ -92,6 +92,6 @@ function isConsumed({ calls }: Message, vertex: Vertex, { nodes, spends }: Graph
   return calls.some((call) => resultOf(call, valueAt).outcomes.length > 0);
 }
 
-function hasEffect(message: Message, { loop, exits }: Vertex): boolean {
+function hasEffect(message: LocalMessage, { loop, exits }: Vertex): boolean {
   return [loop, ...exits].some(({ edges }) => edges.some(({ messages }) => messages?.includes(message)));
 }

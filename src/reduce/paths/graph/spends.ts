@@ -5,8 +5,8 @@
 import { cached } from "../../../base/maps.ts";
 import { Rows } from "../../sets/tables.ts";
 import { UNREAD } from "../local/calls.ts";
-import type { Layout } from "../local/layout.ts";
-import type { Row } from "../local/rows.ts";
+import type { RowLayout } from "../local/layout.ts";
+import type { NodeRow } from "../local/rows.ts";
 import { LOWER_BOUNDS, Unfit } from "../obstacles.ts";
 
 /** A mask has one bit for each spend. */
@@ -14,11 +14,11 @@ export const SPENDS_MAX = 30;
 
 /**
  * A class of steps that spend a budget, as text that means the same in every worker and under all precisions.
- * It is the JSON of a SpendData.
+ * It is the JSON of a BudgetedStepData.
  */
-export type Spend = string;
+export type BudgetedStep = string;
 
-export type SpendData = readonly [
+export type BudgetedStepData = readonly [
   node: number,
   budget: number,
   /** The amount that the step has read of its budget, or UNREAD. */
@@ -27,21 +27,21 @@ export type SpendData = readonly [
   changes: readonly (readonly [slot: number, field: number, encodedInHex: string])[],
 ];
 
-export function dataOf(spend: Spend): SpendData {
-  return JSON.parse(spend) as SpendData;
+export function dataOf(spend: BudgetedStep): BudgetedStepData {
+  return JSON.parse(spend) as BudgetedStepData;
 }
 
-export class SpendClasses {
-  readonly #layout: Layout;
+export class BudgetedStepClasses {
+  readonly #layout: RowLayout;
   readonly #keys = new Rows();
-  readonly #spends: Spend[] = [];
+  readonly #spends: BudgetedStep[] = [];
 
-  constructor(layout: Layout) {
+  constructor(layout: RowLayout) {
     this.#layout = layout;
   }
 
   /** Returns the class of a step between two cores. */
-  of(from: Row, to: Row, budget: number, amount: number): Spend {
+  of(from: NodeRow, to: NodeRow, budget: number, amount: number): BudgetedStep {
     const key = [from.node, budget, amount];
     for (const { offset, field } of this.#layout.places[from.node])
       if (from.values[offset] !== to.values[offset] && field!.precision === "strong")
@@ -51,7 +51,7 @@ export class SpendClasses {
     return this.#spends[id];
   }
 
-  #changes(from: Row, to: Row): SpendData[3] {
+  #changes(from: NodeRow, to: NodeRow): BudgetedStepData[3] {
     const layout = this.#layout;
     return layout.nodes.all[from.node].slots
       .flatMap((slot) => layout.storedAt(slot)!)
@@ -65,17 +65,17 @@ export class SpendClasses {
 }
 
 /** The spends of one case. */
-export class CaseSpends {
-  readonly all: readonly Spend[];
+export class BudgetedSteps {
+  readonly all: readonly BudgetedStep[];
   /** By budget: its amount at the start, and after all spends. */
   readonly amounts: readonly number[];
   readonly rests: readonly number[];
   /** By spend: a mask of those that must come before it. */
   readonly earlier: readonly number[];
-  readonly #data: readonly SpendData[];
-  readonly #masks = new Map<Spend, number>();
+  readonly #data: readonly BudgetedStepData[];
+  readonly #masks = new Map<BudgetedStep, number>();
 
-  constructor(all: readonly Spend[], amounts: readonly number[]) {
+  constructor(all: readonly BudgetedStep[], amounts: readonly number[]) {
     if (all.length > SPENDS_MAX)
       throw new Unfit(`a behaviour may spend budgets over ${SPENDS_MAX} times`, LOWER_BOUNDS);
     this.all = all;
@@ -99,13 +99,13 @@ export class CaseSpends {
   }
 
   /** Returns the index of the next spend of this class after those in `spent`; -1 if the case has no further one. */
-  next(spend: Spend, spent: number): number {
+  next(spend: BudgetedStep, spent: number): number {
     const equal = cached(this.#masks, spend, () => this.#maskOf((_, at) => this.all[at] === spend));
     const open = equal & ~spent;
     return open === 0 ? -1 : 31 - Math.clz32(open & -open);
   }
 
-  #maskOf(isMember: (spend: SpendData, at: number) => boolean): number {
+  #maskOf(isMember: (spend: BudgetedStepData, at: number) => boolean): number {
     return this.#data.reduce((mask, spend, at) => (isMember(spend, at) ? mask | (1 << at) : mask), 0);
   }
 }

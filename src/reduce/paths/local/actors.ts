@@ -8,19 +8,19 @@ import { groups } from "../../../base/maps.ts";
 import type { Engine } from "../../../engine/engine.ts";
 import type { Instance } from "../../../engine/evaluation/instances.ts";
 import { writesOf } from "../../../engine/transitions/action-evaluations.ts";
-import type { Node, Nodes } from "./nodes.ts";
+import type { LocalNode, LocalNodes } from "./nodes.ts";
 
-type Actor = (instance: Instance) => Node | undefined;
+type Actor = (instance: Instance) => LocalNode | undefined;
 
 /** Returns the node of each instance. A step without one belongs to the cells. */
-export function actorsOf(engine: Engine, nodes: Nodes, state: Int32Array): Node[] {
+export function actorsOf(engine: Engine, nodes: LocalNodes, state: Int32Array): LocalNode[] {
   return groups(engine.transitions.instances, ({ action }) => action).flatMap((instances) => {
     const actor = actorOf(instances, nodes, (instance) => firstNodeOf(engine, nodes, instance, state));
     return instances.map((instance) => actor(instance) ?? nodes.cells);
   });
 }
 
-function actorOf(instances: readonly Instance[], nodes: Nodes, firstNode: Actor): Actor {
+function actorOf(instances: readonly Instance[], nodes: LocalNodes, firstNode: Actor): Actor {
   const names = instances[0].action.bindings.map(({ name }) => name);
   const given = ({ bound }: Instance, name: string | undefined) => nodes.named(name && bound[name]);
   // The parameters of a delivery are the two ends of its link.
@@ -39,10 +39,10 @@ function actorOf(instances: readonly Instance[], nodes: Nodes, firstNode: Actor)
 /** Returns the first id whose data an instance reads or writes in a state. */
 function firstNodeOf(
   { transitions }: Engine,
-  nodes: Nodes,
+  nodes: LocalNodes,
   instance: Instance,
   state: Int32Array,
-): Node | undefined {
+): LocalNode | undefined {
   if (instance.action.transport !== null) return undefined;
   const { reads, outcomes } = transitions.observe(instance, -1, state);
   return [...reads, ...outcomes.flatMap(writesOf)]

@@ -2,35 +2,35 @@
 
 import { cached } from "../../../base/maps.ts";
 import type { Check, CheckInstance } from "../../../engine/properties/check.ts";
-import type { Subject } from "../subject.ts";
-import { equivariant, type SpecCall } from "../symmetry/equivariance.ts";
-import { type Renamings, sharedEvaluation } from "../symmetry/renamed.ts";
+import type { DecomposedModel } from "../subject.ts";
+import { equivariant, type RenamableCall } from "../symmetry/equivariance.ts";
+import { type ColumnRenamings, sharedEvaluation } from "../symmetry/renamed.ts";
 import type { Auditing } from "./evaluator.ts";
-import { Refinement } from "./fields.ts";
-import { BUDGETS, type Layout } from "./layout.ts";
+import { NeedsRefinement } from "./fields.ts";
+import { BUDGETS, type RowLayout } from "./layout.ts";
 import { placesOfReads } from "./reads.ts";
-import { Branch, type Evaluation, type Memoized, type ValueAt } from "./tree.ts";
+import { TreeBranch, type LocalEvaluation, type MemoizedFunction, type ValueAt } from "./tree.ts";
 
-export interface Answer {
+export interface PredicateValue {
   readonly value: boolean | "error";
 }
 
-export class Answers {
-  readonly #subject: Subject;
-  readonly #layout: Layout;
-  readonly #renamings: Renamings;
-  readonly #trees = new Map<CheckInstance, Memoized<Answer>>();
+export class PredicateTrees {
+  readonly #subject: DecomposedModel;
+  readonly #layout: RowLayout;
+  readonly #renamings: ColumnRenamings;
+  readonly #trees = new Map<CheckInstance, MemoizedFunction<PredicateValue>>();
 
-  constructor(subject: Subject, layout: Layout, renamings: Renamings) {
+  constructor(subject: DecomposedModel, layout: RowLayout, renamings: ColumnRenamings) {
     this.#subject = subject;
     this.#layout = layout;
     this.#renamings = renamings;
   }
 
-  of(check: Check, instance: CheckInstance): Memoized<Answer> {
+  of(check: Check, instance: CheckInstance): MemoizedFunction<PredicateValue> {
     return cached(this.#trees, instance, () => {
       const pair = this.#renamings.toFirstNames(Object.values(instance.bound));
-      const evaluate = (valueAt: ValueAt): Evaluation<Answer> => {
+      const evaluate = (valueAt: ValueAt): LocalEvaluation<PredicateValue> => {
         this.#subject.engine.parts.resizeIfNeeded();
         if (pair !== null)
           return sharedEvaluation(
@@ -41,11 +41,11 @@ export class Answers {
         const first = this.#evaluate(check, instance, valueAt, "audited");
         return equivariant(this.#renamings, this.#callOf(check, instance), first, valueAt);
       };
-      return { root: new Branch<Answer>(), evaluate };
+      return { root: new TreeBranch<PredicateValue>(), evaluate };
     });
   }
 
-  #callOf(check: Check, instance: CheckInstance): SpecCall<Answer> {
+  #callOf(check: Check, instance: CheckInstance): RenamableCall<PredicateValue> {
     return {
       name: check.name,
       isFixedBy: (renaming) => check.renamed.of(instance, renaming) === instance,
@@ -55,7 +55,7 @@ export class Answers {
     };
   }
 
-  #evaluate(check: Check, instance: CheckInstance, valueAt: ValueAt, auditing: Auditing): Evaluation<Answer> {
+  #evaluate(check: Check, instance: CheckInstance, valueAt: ValueAt, auditing: Auditing): LocalEvaluation<PredicateValue> {
     const before = this.#stateOf(valueAt);
     const after =
       check.kind === "step" ? this.#stateOf((place) => valueAt(this.#layout.afterStep(place))) : before;
@@ -63,7 +63,7 @@ export class Answers {
     const { answer } = made;
     const reads = placesOfReads(this.#layout, made.reads, check.property?.location);
     for (const place of reads) {
-      if (place.weakIndex >= 0) throw new Refinement(place.field!, "strong");
+      if (place.weakIndex >= 0) throw new NeedsRefinement(place.field!, "strong");
       if (place.node === BUDGETS) this.#subject.expectExactBudget(place.offset);
     }
     return { reads, leaf: { value: typeof answer === "boolean" ? answer : "error" } };

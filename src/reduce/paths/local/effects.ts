@@ -9,20 +9,20 @@ import type { ActionEvaluation, CompiledOutcome } from "../../../engine/transiti
 import { RuleError } from "../../../spec/errors.ts";
 import { SENDING } from "../../../spec/state/state-variable.ts";
 import { Unfit } from "../obstacles.ts";
-import type { Subject } from "../subject.ts";
+import type { DecomposedModel } from "../subject.ts";
 import { NO_BUDGET } from "./calls.ts";
 import type { Auditing } from "./evaluator.ts";
-import { Refinement } from "./fields.ts";
+import { NeedsRefinement } from "./fields.ts";
 import { type KeyedEvaluation, KeyedReads } from "./keyed-reads.ts";
-import { BUDGETS, type Layout, type Place } from "./layout.ts";
-import type { Node } from "./nodes.ts";
+import { BUDGETS, type RowLayout, type Column } from "./layout.ts";
+import type { LocalNode } from "./nodes.ts";
 import { placesOfReads } from "./reads.ts";
-import type { Evaluation, ValueAt } from "./tree.ts";
+import type { LocalEvaluation, ValueAt } from "./tree.ts";
 
 /** One outcome of an action. */
-export interface Effect {
+export interface LocalEffect {
   /** To the node's own places, and to those of the cells. */
-  readonly writes: ReadonlyMap<Place, number>;
+  readonly writes: ReadonlyMap<Column, number>;
   /** The engine's operations that send a message, and those that append to a history. */
   readonly operations: readonly number[];
   readonly budget: number;
@@ -30,21 +30,21 @@ export interface Effect {
 }
 
 export interface Acted {
-  readonly effects: readonly Effect[];
+  readonly effects: readonly LocalEffect[];
   readonly threw: boolean;
   readonly boundsHit: number;
 }
 
 /** One evaluation of an action instance. `message` is the engine's id of its message, or -1. */
 export class Acting {
-  readonly #subject: Subject;
-  readonly #layout: Layout;
+  readonly #subject: DecomposedModel;
+  readonly #layout: RowLayout;
   readonly #instance: Instance;
   readonly #message: number;
-  readonly #node: Node;
+  readonly #node: LocalNode;
   readonly #state: Int32Array;
 
-  constructor(subject: Subject, layout: Layout, instance: Instance, message: number) {
+  constructor(subject: DecomposedModel, layout: RowLayout, instance: Instance, message: number) {
     this.#subject = subject;
     this.#layout = layout;
     this.#instance = instance;
@@ -53,7 +53,7 @@ export class Acting {
     this.#state = subject.blankState.slice();
   }
 
-  evaluate(valueAt: ValueAt, auditing: Auditing): Evaluation<Acted> {
+  evaluate(valueAt: ValueAt, auditing: Auditing): LocalEvaluation<Acted> {
     this.#writeState(valueAt);
     const made = this.#subject.evaluator.act(this.#instance, this.#message, this.#state, auditing);
     const all = this.#readable(placesOfReads(this.#layout, made.reads, this.#instance.action.location));
@@ -88,7 +88,7 @@ export class Acting {
     return this.#message < 0 ? null : parts.message(parts.kindAt[this.#instance.slot], this.#message);
   }
 
-  #readable(places: Place[]): Place[] {
+  #readable(places: Column[]): Column[] {
     for (const { node, offset } of places)
       if (node === BUDGETS) this.#subject.expectExactBudget(offset);
       else this.#expectOwn(node);
@@ -101,7 +101,7 @@ export class Acting {
   }
 
   /** Returns null if the evaluation has read no keyed field. */
-  #byKey(made: ActionEvaluation, reads: readonly Place[]): KeyedEvaluation | null {
+  #byKey(made: ActionEvaluation, reads: readonly Column[]): KeyedEvaluation | null {
     const keyedPlace = reads.find(({ key }) => key !== null);
     if (keyedPlace === undefined) return null;
     const { evaluator } = this.#subject;
@@ -115,12 +115,12 @@ export class Acting {
       }
     });
     if (keyed?.kept.length === made.outcomes.length && keyed.threw === (made.error !== null)) return keyed;
-    throw new Refinement(keyedPlace.field!, "weak");
+    throw new NeedsRefinement(keyedPlace.field!, "weak");
   }
 
-  #effectOf({ steps, wrote }: CompiledOutcome, kept: readonly Place[], input: Input): Effect {
+  #effectOf({ steps, wrote }: CompiledOutcome, kept: readonly Column[], input: Input): LocalEffect {
     const layout = this.#layout;
-    const writes = new Map<Place, number>();
+    const writes = new Map<Column, number>();
     const operations: number[] = [];
     let budget = NO_BUDGET;
     for (let at = 0; at < steps.length; at += 2) {
@@ -143,11 +143,11 @@ export class Acting {
   }
 
   /** Adds the places that an assignment writes, with their new values. */
-  #write(slot: number, code: number, writes: Map<Place, number>): void {
+  #write(slot: number, code: number, writes: Map<Column, number>): void {
     const layout = this.#layout;
     const { parts } = layout.engine;
     this.#expectOwn(layout.nodes.at(slot)!.index);
-    const assign = (places: readonly Place[], values: readonly number[]): void => {
+    const assign = (places: readonly Column[], values: readonly number[]): void => {
       for (let at = 0; at < places.length; at++) writes.set(places[at], values[at]);
     };
     const all = layout.storedAt(slot)!;
@@ -169,21 +169,21 @@ export class Acting {
 }
 
 interface Input {
-  readonly reads: readonly Place[];
+  readonly reads: readonly Column[];
   readonly valueAt: ValueAt;
 }
 
 /** Removes the keys that an outcome leaves alone from its writes. */
-function keep(kept: readonly Place[], writes: Map<Place, number>, { reads, valueAt }: Input): void {
+function keep(kept: readonly Column[], writes: Map<Column, number>, { reads, valueAt }: Input): void {
   for (const place of kept) {
     // The two evaluations disagree, so the proxy does not suit this spec.
-    if (writes.get(place) !== valueAt(place)) throw new Refinement(place.field!, "weak");
+    if (writes.get(place) !== valueAt(place)) throw new NeedsRefinement(place.field!, "weak");
     writes.delete(place);
   }
   for (const { field } of writes.keys()) {
     const keptKeys = kept.filter((place) => place.field === field);
     // Places for single keys do not pay if a step that changes one key reads all the others.
     if (keptKeys.length > 1 && keptKeys.every((place) => reads.includes(place)))
-      throw new Refinement(field!, "weak");
+      throw new NeedsRefinement(field!, "weak");
   }
 }

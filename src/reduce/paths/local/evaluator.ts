@@ -11,7 +11,7 @@ import { CONTROL } from "../../../engine/store/memory.ts";
 import type { ActionEvaluation } from "../../../engine/transitions/action-evaluations.ts";
 import type { WorkerContext } from "../../../search/context.ts";
 import { restartsBlindly } from "../../../spec/faults/restart.ts";
-import { Stopped } from "../obstacles.ts";
+import { PathsStopped } from "../obstacles.ts";
 
 /** The audit chooses evaluations by level, and this search has no levels. So this many evaluations count as one. */
 const LEVEL_EVALUATIONS = 100;
@@ -19,7 +19,7 @@ const LEVEL_EVALUATIONS = 100;
 /** The renamings with which symmetry/equivariance.ts tests an evaluation are "unaudited". */
 export type Auditing = "audited" | "unaudited";
 
-export interface Answered {
+export interface ObservedPredicate {
   readonly answer: CheckAnswer;
   readonly reads: readonly Read[];
 }
@@ -57,7 +57,7 @@ export class Evaluator {
     });
   }
 
-  ask(check: Check, instance: CheckInstance, { before, after }: States, auditing: Auditing): Answered {
+  ask(check: Check, instance: CheckInstance, { before, after }: States, auditing: Auditing): ObservedPredicate {
     const { checks } = this.engine;
     return this.during(() => {
       const { answer, reads } = checks.observe(check, instance.bound, before, after);
@@ -73,7 +73,7 @@ export class Evaluator {
 
   /** Runs one evaluation. Throws if it shows that the spec breaks a rule. */
   during<Result>(evaluate: () => Result): Result {
-    if (this.#mustStop()) throw new Stopped();
+    if (this.#mustStop()) throw new PathsStopped();
     this.onEvaluation?.();
     const { parts, tree, memory } = this.engine;
     parts.resizeIfNeeded();

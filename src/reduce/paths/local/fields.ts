@@ -33,7 +33,7 @@ export interface Field {
 }
 
 /** Thrown if a field needs more precision. The work on the case then begins again. */
-export class Refinement extends Error {
+export class NeedsRefinement extends Error {
   readonly field: Field;
   readonly precision: Precision;
 

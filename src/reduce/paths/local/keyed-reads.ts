@@ -11,13 +11,13 @@ import { changesOf, collectionProxy, type SplitCollection } from "../../../engin
 import type { PartReader } from "../../../engine/split/split.ts";
 import type { Operation } from "../../../spec/state/made.ts";
 import type { Id } from "../../../spec/values/ids.ts";
-import type { Layout, Place, StoredField } from "./layout.ts";
+import type { RowLayout, Column, StoredField } from "./layout.ts";
 import { placesOfReads } from "./reads.ts";
 
 export interface KeyedEvaluation {
-  readonly reads: Place[];
+  readonly reads: Column[];
   /** For each outcome: the places of keyed fields that keep their value, although the outcome assigns the field. */
-  readonly kept: readonly (readonly Place[])[];
+  readonly kept: readonly (readonly Column[])[];
   readonly threw: boolean;
 }
 
@@ -25,14 +25,14 @@ export interface KeyedEvaluation {
 const READER = { assertOpen: () => {} } as PartReader;
 
 export class KeyedReads {
-  readonly #layout: Layout;
+  readonly #layout: RowLayout;
   readonly #state: Int32Array;
   readonly #recorder = new Recorder();
   /** The reads of keys. Each has the number of the recorder's reads before it. */
-  readonly #keyReads: { readonly after: number; readonly place: Place }[] = [];
+  readonly #keyReads: { readonly after: number; readonly place: Column }[] = [];
   readonly #maps = new Map<StoredField, { readonly split: SplitCollection; readonly proxy: unknown }>();
 
-  constructor(layout: Layout, state: Int32Array) {
+  constructor(layout: RowLayout, state: Int32Array) {
     this.#layout = layout;
     this.#state = state;
     this.#recorder.notesUnused = false;
@@ -74,7 +74,7 @@ export class KeyedReads {
   }
 
   #splitOf({ field, places }: StoredField, map: ImmutableMap<unknown, unknown>): SplitCollection {
-    const note = (place: Place): void => {
+    const note = (place: Column): void => {
       this.#keyReads.push({ after: this.#recorder.reads.length, place });
     };
     const whole = (): typeof map => {
@@ -99,8 +99,8 @@ export class KeyedReads {
   }
 
   /** Returns the places that an outcome keeps. Every other use of a proxy in it reads the whole Map. */
-  #keptBy(operations: readonly Operation[], source: ObservedSource): Place[] {
-    const kept: Place[] = [];
+  #keptBy(operations: readonly Operation[], source: ObservedSource): Column[] {
+    const kept: Column[] = [];
     for (const [at, { slot, code, operand }] of operations.entries()) {
       const isOverwritten = operations.some((later, n) => n > at && later.slot === slot);
       if (code !== "assign") this.#readWhole(operand);
@@ -120,7 +120,7 @@ export class KeyedReads {
     );
   }
 
-  #keptIn(stored: StoredField | undefined, value: unknown): readonly Place[] {
+  #keptIn(stored: StoredField | undefined, value: unknown): readonly Column[] {
     const split = stored && this.#maps.get(stored)?.split;
     const changes = split === undefined ? null : changesOf(value, split, READER);
     if (changes === null) {
@@ -138,9 +138,9 @@ export class KeyedReads {
   }
 
   /** Merges the reads of keys with the other reads, in the order in which they were made. */
-  #reads(): Place[] {
+  #reads(): Column[] {
     const { reads } = this.#recorder;
-    const places: Place[] = [];
+    const places: Column[] = [];
     let next = 0;
     for (let at = 0; at <= reads.length; at++) {
       for (; this.#keyReads[next]?.after === at; next++) places.push(this.#keyReads[next].place);

@@ -8,8 +8,8 @@ import type { Engine } from "../../../engine/engine.ts";
 import { isPlainMap } from "../../../engine/split/split.ts";
 import type { Id } from "../../../spec/values/ids.ts";
 import { Unfit } from "../obstacles.ts";
-import { type Field, type Precision, Refinement } from "./fields.ts";
-import type { Node, Nodes } from "./nodes.ts";
+import { type Field, type Precision, NeedsRefinement } from "./fields.ts";
+import type { LocalNode, LocalNodes } from "./nodes.ts";
 
 /** The value of a key that a Map lacks. Other values of keys are 1 + the id of the entry's value. */
 export const NO_ENTRY = 0;
@@ -17,7 +17,7 @@ export const NO_ENTRY = 0;
 /** The `node` of a budget's place. */
 export const BUDGETS = -1;
 
-export interface Place {
+export interface Column {
   readonly node: number;
   /** The position in the node's row; for a budget, its index among the budgets. */
   readonly offset: number;
@@ -37,18 +37,18 @@ export interface StoredField {
   readonly field: Field;
   readonly slot: number;
   readonly isKeyed: boolean;
-  readonly places: readonly Place[];
+  readonly places: readonly Column[];
 }
 
-export class Layout {
+export class RowLayout {
   readonly engine: Engine;
-  readonly nodes: Nodes;
+  readonly nodes: LocalNodes;
   /** By node. */
-  readonly places: Place[][];
-  readonly weakPlaces: Place[][];
+  readonly places: Column[][];
+  readonly weakPlaces: Column[][];
   /** The slots of the budgets, and their places. */
   readonly budgetSlots: number[] = [];
-  readonly #budgetPlaces: Place[] = [];
+  readonly #budgetPlaces: Column[] = [];
   /** By slot. */
   readonly #stored: StoredField[][] = [];
   /** By slot of a variable that has fields: the id of its records' type. */
@@ -57,10 +57,10 @@ export class Layout {
   readonly #entries: Map<number, number[]>[];
   readonly #maps: Map<string, number>[];
   readonly #initialRows: readonly (readonly number[])[];
-  readonly #afterStep = new Map<Place, Place>();
+  readonly #afterStep = new Map<Column, Column>();
 
   constructor(
-    { engine, nodes, fields }: { engine: Engine; nodes: Nodes; fields: readonly Field[] },
+    { engine, nodes, fields }: { engine: Engine; nodes: LocalNodes; fields: readonly Field[] },
     precisions: readonly Precision[],
     start: Int32Array,
   ) {
@@ -111,11 +111,11 @@ export class Layout {
   }
 
   /** Returns undefined unless the slot holds a budget. */
-  budgetAt(slot: number): Place | undefined {
+  budgetAt(slot: number): Column | undefined {
     return this.#budgetPlaces[slot];
   }
 
-  afterStep(place: Place): Place {
+  afterStep(place: Column): Column {
     return cached(this.#afterStep, place, () => ({ ...place, isAfter: true }));
   }
 
@@ -124,13 +124,13 @@ export class Layout {
     return this.budgetSlots.map((slot) => parts.value(parts.kindAt[slot], state[slot]) as number);
   }
 
-  writeAmounts(state: Int32Array, valueAt: (place: Place) => number): void {
+  writeAmounts(state: Int32Array, valueAt: (place: Column) => number): void {
     const { parts } = this.engine;
     for (const slot of this.budgetSlots)
       state[slot] = parts.intern(parts.kindAt[slot], valueAt(this.#budgetPlaces[slot]));
   }
 
-  rowIn(state: Int32Array, node: Node): number[] {
+  rowIn(state: Int32Array, node: LocalNode): number[] {
     const row: number[] = [];
     for (const slot of node.slots)
       for (const stored of this.#stored[slot]) {
@@ -167,12 +167,12 @@ export class Layout {
     const { parts } = this.engine;
     const map = parts.value(field.kind, id);
     if (!isPlainMap(map) || field.keys.filter((key) => map.has(key)).length < map.size)
-      throw new Refinement(field, "weak");
+      throw new NeedsRefinement(field, "weak");
     const entryKind = parts.kinds[field.variable.ordinal].members;
     return field.keys.map((key) => (map.has(key) ? 1 + parts.intern(entryKind, map.get(key)) : NO_ENTRY));
   }
 
-  writeRow(state: Int32Array, node: Node, row: readonly number[]): void {
+  writeRow(state: Int32Array, node: LocalNode, row: readonly number[]): void {
     const { parts } = this.engine;
     for (const slot of node.slots) {
       const all = this.#stored[slot];
@@ -185,7 +185,7 @@ export class Layout {
   }
 
   /** Writes the strong places of a node. Its weak places get their initial values. */
-  writeStrong(state: Int32Array, node: Node, valueAt: (place: Place) => number): void {
+  writeStrong(state: Int32Array, node: LocalNode, valueAt: (place: Column) => number): void {
     const initial = this.#initialRows[node.index];
     const row = this.places[node.index].map((place) =>
       place.weakIndex < 0 ? valueAt(place) : initial[place.offset],

@@ -6,19 +6,19 @@ import type { Model } from "../../../spec/model/model.ts";
 import type { StateVariable } from "../../../spec/state/state-variable.ts";
 import { type Id, isId, membersOf } from "../../../spec/values/ids.ts";
 
-export interface Node {
+export interface LocalNode {
   readonly index: number;
   /** The steps of other nodes may read and write the "cells", and append to a "history". */
   readonly role: "id" | "cells" | "history";
   readonly slots: number[];
 }
 
-export class Nodes {
-  readonly all: Node[] = [];
+export class LocalNodes {
+  readonly all: LocalNode[] = [];
   /** This node also takes the steps that belong to no id. */
-  readonly cells: Node;
-  readonly #byId = new Map<Id, Node>();
-  readonly #bySlot: (Node | undefined)[] = [];
+  readonly cells: LocalNode;
+  readonly #byId = new Map<Id, LocalNode>();
+  readonly #bySlot: (LocalNode | undefined)[] = [];
 
   constructor({ idSets, variables }: Model) {
     const ownerSets = variables.map(({ role, owners }) => (role === "perNode" ? owners[0] : owners[1]));
@@ -34,12 +34,12 @@ export class Nodes {
   }
 
   /** Returns undefined for a budget or a link. */
-  at(slot: number): Node | undefined {
+  at(slot: number): LocalNode | undefined {
     return this.#bySlot[slot];
   }
 
   /** Returns undefined if the value is not the id of a node. */
-  named(value: unknown): Node | undefined {
+  named(value: unknown): LocalNode | undefined {
     return isId(value) ? this.#byId.get(value) : undefined;
   }
 
@@ -48,13 +48,13 @@ export class Nodes {
     return [...this.#byId.keys()];
   }
 
-  #add(role: Node["role"]): Node {
+  #add(role: LocalNode["role"]): LocalNode {
     const node = { index: this.all.length, role, slots: [] };
     this.all.push(node);
     return node;
   }
 
-  #ownerOf(variable: StateVariable, slot: number): Node | undefined {
+  #ownerOf(variable: StateVariable, slot: number): LocalNode | undefined {
     if (variable.role === "perNode") return this.#byId.get(variable.ownerIds(slot)[0]);
     if (variable.role === "history") return this.#add("history");
     return variable.role === "cell" ? this.cells : undefined;

@@ -1,25 +1,25 @@
 /** Builds outcomes from the reads and writes of an evaluation, and interns their labels and patches. */
 import { Rows } from "../../sets/tables.ts";
-import { type Assignments, type Label, type Message, NO_BUDGET, type Outcome, UNREAD } from "./calls.ts";
-import { BUDGETS, type Place } from "./layout.ts";
+import { type Assignments, type EdgeLabel, type LocalMessage, NO_BUDGET, type LocalOutcome, UNREAD } from "./calls.ts";
+import { BUDGETS, type Column } from "./layout.ts";
 
 /** Places, each with its value. */
-export type Values = ReadonlyMap<Place, number>;
+export type ColumnValues = ReadonlyMap<Column, number>;
 
 /** The effect of a step on one node, and the messages that it sends. */
-export interface Change {
+export interface NodeChange {
   readonly isUpdate: boolean;
   readonly threw: boolean;
   readonly wrote: boolean;
   /** Only the node's own places, without those whose value the step has read and keeps. */
-  readonly writes: Values;
-  readonly sends: readonly Message[];
-  readonly updates: readonly Message[];
+  readonly writes: ColumnValues;
+  readonly sends: readonly LocalMessage[];
+  readonly updates: readonly LocalMessage[];
   readonly budget: number;
   readonly exempt: number;
 }
 
-export const NO_CHANGE: Change = {
+export const NO_CHANGE: NodeChange = {
   isUpdate: false,
   threw: false,
   wrote: false,
@@ -30,13 +30,13 @@ export const NO_CHANGE: Change = {
   exempt: 0,
 };
 
-export class Outcomes {
+export class LocalOutcomes {
   readonly #labelKeys = new Rows();
-  readonly #labels: Label[] = [];
+  readonly #labels: EdgeLabel[] = [];
   readonly #patchKeys = new Rows();
   readonly #patches: Assignments[] = [];
 
-  of(node: number, reads: Values, change: Change): Outcome {
+  of(node: number, reads: ColumnValues, change: NodeChange): LocalOutcome {
     const { threw, wrote } = change;
     const writes: number[] = [];
     const patch: number[] = [];
@@ -66,7 +66,7 @@ export class Outcomes {
     return this.#patches[id];
   }
 
-  #labelOf(node: number, reads: Values, change: Change, weakWrites: Assignments): Label {
+  #labelOf(node: number, reads: ColumnValues, change: NodeChange, weakWrites: Assignments): EdgeLabel {
     const { isUpdate, updates, budget, exempt } = change;
     const weakReads: number[] = [];
     const cellReads: number[] = [];
@@ -105,6 +105,6 @@ export class Outcomes {
   }
 }
 
-function idOf({ id }: Message): number {
+function idOf({ id }: LocalMessage): number {
   return id;
 }

@@ -3,15 +3,15 @@ import { type Read, SHAPE } from "../../../engine/evaluation/observe.ts";
 import type { SourceLocation } from "../../../spec/call-site.ts";
 import { Unfit } from "../obstacles.ts";
 import { WITHOUT_OUTAGES } from "../outages.ts";
-import type { Layout, Place } from "./layout.ts";
+import type { RowLayout, Column } from "./layout.ts";
 
 /** Returns the places that decide the results of these reads. `reader` is the action or property that has made them. */
 export function placesOfReads(
-  layout: Layout,
+  layout: RowLayout,
   reads: readonly Read[],
   reader: SourceLocation | null = null,
-): Place[] {
-  const places: Place[] = [];
+): Column[] {
+  const places: Column[] = [];
   for (const read of reads) {
     expectReadable(layout, read, reader);
     addPlacesOfRead(layout, read, places);
@@ -21,7 +21,7 @@ export function placesOfReads(
 
 /** Lemma 1 forbids a read of a network, and lemma 16 that of an outage. */
 function expectReadable(
-  { engine: { model, parts } }: Layout,
+  { engine: { model, parts } }: RowLayout,
   { slot }: Read,
   reader: SourceLocation | null,
 ): void {
@@ -36,8 +36,8 @@ function expectReadable(
     throw new Unfit(`the spec reads ${variable.name}`, WITHOUT_OUTAGES, reader);
 }
 
-function addPlacesOfRead(layout: Layout, { side, slot, field }: Read, places: Place[]): void {
-  const add = (place: Place): void => void places.push(side === 0 ? place : layout.afterStep(place));
+function addPlacesOfRead(layout: RowLayout, { side, slot, field }: Read, places: Column[]): void {
+  const add = (place: Column): void => void places.push(side === 0 ? place : layout.afterStep(place));
   const budget = layout.budgetAt(slot);
   if (budget !== undefined) return add(budget);
   for (const stored of layout.storedAt(slot)!) {

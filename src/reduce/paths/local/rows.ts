@@ -1,14 +1,14 @@
 /** Interns rows. A *core* is a row whose weak places are 0: the values of a node's strong places. */
 import { Rows } from "../../sets/tables.ts";
 import type { Assignments } from "./calls.ts";
-import type { Layout } from "./layout.ts";
+import type { RowLayout } from "./layout.ts";
 
-export class Row {
+export class NodeRow {
   readonly id: number;
   readonly node: number;
   readonly values: readonly number[];
   /** The results of `RowTable.after`. */
-  readonly next = new Map<Assignments, Row>();
+  readonly next = new Map<Assignments, NodeRow>();
 
   constructor(id: number, node: number, values: readonly number[]) {
     this.id = id;
@@ -19,15 +19,15 @@ export class Row {
 
 export class RowTable {
   readonly #keys = new Rows();
-  readonly #rows: Row[] = [];
+  readonly #rows: NodeRow[] = [];
 
-  intern(node: number, values: readonly number[]): Row {
+  intern(node: number, values: readonly number[]): NodeRow {
     const id = this.#keys.intern([node, ...values]);
-    this.#rows[id] ??= new Row(id, node, values);
+    this.#rows[id] ??= new NodeRow(id, node, values);
     return this.#rows[id];
   }
 
-  after(row: Row, writes: Assignments | null): Row {
+  after(row: NodeRow, writes: Assignments | null): NodeRow {
     if (writes === null || writes.length === 0) return row;
     let next = row.next.get(writes);
     if (next === undefined) {
@@ -40,6 +40,6 @@ export class RowTable {
   }
 }
 
-export function coreValues({ places }: Layout, node: number, row: readonly number[]): number[] {
+export function coreValues({ places }: RowLayout, node: number, row: readonly number[]): number[] {
   return row.map((value, offset) => (places[node][offset].weakIndex < 0 ? value : 0));
 }

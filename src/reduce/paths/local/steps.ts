@@ -4,21 +4,21 @@ import { addTo } from "../../../base/maps.ts";
 import type { Instance } from "../../../engine/evaluation/instances.ts";
 import type { RenamedInstances } from "../../../engine/symmetry/renamings.ts";
 import { ABSENT, PairMap } from "../../sets/tables.ts";
-import type { Subject } from "../subject.ts";
+import type { DecomposedModel } from "../subject.ts";
 import { ActionCall, renamedEffect } from "../symmetry/action-call.ts";
 import { equivariant } from "../symmetry/equivariance.ts";
 import {
-  type RenamedPlaces,
+  type RenamedColumns,
   type RenamingPair,
-  type Renamings,
+  type ColumnRenamings,
   sharedEvaluation,
 } from "../symmetry/renamed.ts";
-import type { Call, CallResult, Message, Outcome } from "./calls.ts";
-import { type Acted, Acting, type Effect } from "./effects.ts";
-import type { Layout, Place } from "./layout.ts";
-import type { Node } from "./nodes.ts";
-import { NO_CHANGE, Outcomes, type Values } from "./outcomes.ts";
-import { Branch, type Evaluation, type Memoized, resultOf, type ValueAt } from "./tree.ts";
+import type { LocalCall, LocalCallResult, LocalMessage, LocalOutcome } from "./calls.ts";
+import { type Acted, Acting, type LocalEffect } from "./effects.ts";
+import type { RowLayout, Column } from "./layout.ts";
+import type { LocalNode } from "./nodes.ts";
+import { NO_CHANGE, LocalOutcomes, type ColumnValues } from "./outcomes.ts";
+import { TreeBranch, type LocalEvaluation, type MemoizedFunction, resultOf, type ValueAt } from "./tree.ts";
 import { Updates } from "./updates.ts";
 
 /** The instance that is evaluated in the place of another one. */
@@ -27,24 +27,24 @@ interface Substitute {
   readonly pair: RenamingPair;
 }
 
-export class Steps {
+export class LocalSteps {
   /** By node: the calls that receive no message. */
-  readonly spontaneous: Call[][];
+  readonly spontaneous: LocalCall[][];
   /** All messages and updates so far, by id. */
-  readonly messages: Message[] = [];
-  readonly #subject: Subject;
-  readonly #layout: Layout;
-  readonly #renamings: Renamings;
-  readonly #outcomes = new Outcomes();
+  readonly messages: LocalMessage[] = [];
+  readonly #subject: DecomposedModel;
+  readonly #layout: RowLayout;
+  readonly #renamings: ColumnRenamings;
+  readonly #outcomes = new LocalOutcomes();
   readonly #updates: Updates;
   readonly #messageIds = new PairMap();
   /** By instance; null if it is evaluated itself. */
   readonly #substitutes: readonly (Substitute | null)[];
   /** The effects of each instance and message. The pair has a position in the list. */
   readonly #actedIds = new PairMap();
-  readonly #acted: Memoized<Acted>[] = [];
+  readonly #acted: MemoizedFunction<Acted>[] = [];
 
-  constructor(subject: Subject, layout: Layout, renamings: Renamings) {
+  constructor(subject: DecomposedModel, layout: RowLayout, renamings: ColumnRenamings) {
     const { transitions } = subject.engine;
     this.#subject = subject;
     this.#layout = layout;
@@ -61,30 +61,30 @@ export class Steps {
   }
 
   /** `part` is the engine's id of a message on the link in this slot. */
-  messageOn(link: number, part: number): Message {
+  messageOn(link: number, part: number): LocalMessage {
     const known = this.#messageIds.get(link, part);
     if (known !== ABSENT) return this.messages[known];
     const { model, parts, transitions } = this.#subject.engine;
     const receiver = model.variables[parts.kindAt[link]].ownerIds(link)[1];
     const id = this.#messageIds.set(link, part, this.messages.length);
-    const message: Message = { id, node: this.#layout.nodes.named(receiver)!.index, link, part, calls: [] };
+    const message: LocalMessage = { id, node: this.#layout.nodes.named(receiver)!.index, link, part, calls: [] };
     this.messages.push(message);
     for (const instance of transitions.receiversOf(link, part))
       message.calls.push(this.#callOf(instance, message));
     return message;
   }
 
-  #callOf(instance: Instance, message: Message | null): Call {
+  #callOf(instance: Instance, message: LocalMessage | null): LocalCall {
     return {
       node: this.#subject.actors[instance.ordinal].index,
       action: instance.action.ordinal,
       message,
-      root: new Branch(),
+      root: new TreeBranch(),
       evaluate: (valueAt) => this.#evaluate(instance, message?.part ?? -1, valueAt),
     };
   }
 
-  #evaluate(instance: Instance, message: number, valueAt: ValueAt): Evaluation<CallResult> {
+  #evaluate(instance: Instance, message: number, valueAt: ValueAt): LocalEvaluation<LocalCallResult> {
     const { parts } = this.#subject.engine;
     const substitute = this.#substitutes[instance.ordinal];
     parts.resizeIfNeeded();
@@ -94,32 +94,32 @@ export class Steps {
       const shared = sharedEvaluation(this.#actedBy(substitute.instance, renamed), substitute.pair, valueAt);
       return this.#resultOf(instance, shared, valueAt, back);
     }
-    const reads: Place[] = [];
+    const reads: Column[] = [];
     const leaf = resultOf(this.#actedBy(instance, message), valueAt, (place) => reads.push(place));
     return this.#resultOf(instance, { reads, leaf }, valueAt, null);
   }
 
-  #actedBy(instance: Instance, message: number): Memoized<Acted> {
+  #actedBy(instance: Instance, message: number): MemoizedFunction<Acted> {
     const known = this.#actedIds.get(instance.ordinal, message);
     if (known !== ABSENT) return this.#acted[known];
     const call = new ActionCall(this.#subject, this.#layout, instance, message);
-    const evaluate = (valueAt: ValueAt): Evaluation<Acted> => {
+    const evaluate = (valueAt: ValueAt): LocalEvaluation<Acted> => {
       const first = new Acting(this.#subject, this.#layout, instance, message).evaluate(valueAt, "audited");
       return equivariant(this.#renamings, call, first, valueAt);
     };
-    this.#actedIds.set(instance.ordinal, message, this.#acted.push({ root: new Branch(), evaluate }) - 1);
+    this.#actedIds.set(instance.ordinal, message, this.#acted.push({ root: new TreeBranch(), evaluate }) - 1);
     return this.#acted.at(-1)!;
   }
 
   /** `back` renames the effects, unless it is null. */
   #resultOf(
     instance: Instance,
-    { reads, leaf: { effects, threw, boundsHit } }: Evaluation<Acted>,
+    { reads, leaf: { effects, threw, boundsHit } }: LocalEvaluation<Acted>,
     valueAt: ValueAt,
-    back: RenamedPlaces | null,
-  ): Evaluation<CallResult> {
+    back: RenamedColumns | null,
+  ): LocalEvaluation<LocalCallResult> {
     if (effects.length === 0 && !threw) return { reads, leaf: { outcomes: [], boundsHit } };
-    const values = new Map<Place, number>();
+    const values = new Map<Column, number>();
     for (const place of reads) values.set(place, valueAt(place));
     const { index: node } = this.#subject.actors[instance.ordinal];
     const outcomes = effects.map((effect) =>
@@ -129,16 +129,16 @@ export class Steps {
     return { reads, leaf: { outcomes, boundsHit } };
   }
 
-  #outcomeOf(instance: Instance, reads: Values, { writes: all, operations, budget, wrote }: Effect): Outcome {
+  #outcomeOf(instance: Instance, reads: ColumnValues, { writes: all, operations, budget, wrote }: LocalEffect): LocalOutcome {
     const { engine, actors, exemptions, nodes } = this.#subject;
     const { index: node } = actors[instance.ordinal];
     const exempt = exemptions[instance.action.ordinal];
-    const writes = new Map<Place, number>();
-    const cellWrites = new Map<Place, number>();
+    const writes = new Map<Column, number>();
+    const cellWrites = new Map<Column, number>();
     for (const [place, value] of all)
       if (reads.get(place) !== value) (place.node === node ? writes : cellWrites).set(place, value);
-    const sends: Message[] = [];
-    const appends = new Map<Node, number[]>();
+    const sends: LocalMessage[] = [];
+    const appends = new Map<LocalNode, number[]>();
     for (const code of operations) {
       const { slot, operand } = engine.parts.operations.wordsOf(code);
       const history = nodes.at(slot);
@@ -163,7 +163,7 @@ export class Steps {
 /** The receiver of a delivery comes first, so that its row keeps its names for all senders. */
 function substituteOf(
   instance: Instance,
-  renamings: Renamings,
+  renamings: ColumnRenamings,
   renamed: RenamedInstances<Instance>,
 ): Substitute | null {
   const given = Object.values(instance.bound);

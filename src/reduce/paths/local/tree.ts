@@ -2,31 +2,31 @@
  * A decision tree that memoizes one function by the places that it reads. The engine's own trees would not do: they read
  * a Map as a whole, and are cleared when they are full.
  */
-import type { Place } from "./layout.ts";
+import type { Column } from "./layout.ts";
 
 /** Returns the value of a place in some state. */
-export type ValueAt = (place: Place) => number;
+export type ValueAt = (place: Column) => number;
 
 /** An evaluation in one state. Its result must be the same in every state that agrees with it on the reads. */
-export interface Evaluation<Leaf> {
-  readonly reads: readonly Place[];
+export interface LocalEvaluation<Leaf> {
+  readonly reads: readonly Column[];
   readonly leaf: Leaf;
 }
 
-export type Evaluate<Leaf> = (valueAt: ValueAt) => Evaluation<Leaf>;
+export type Evaluate<Leaf> = (valueAt: ValueAt) => LocalEvaluation<Leaf>;
 
 /** A branch has a read, a leaf, or neither if no state has reached it yet. */
-export class Branch<Leaf> {
-  read: Place | null = null;
+export class TreeBranch<Leaf> {
+  read: Column | null = null;
   leaf: Leaf | null = null;
-  readonly #parent: Branch<Leaf> | null;
+  readonly #parent: TreeBranch<Leaf> | null;
   /** The value of the parent's read that leads here. */
   readonly #value: number;
   /** Most branches have one child. */
-  #first: Branch<Leaf> | null = null;
-  #others: Map<number, Branch<Leaf>> | null = null;
+  #first: TreeBranch<Leaf> | null = null;
+  #others: Map<number, TreeBranch<Leaf>> | null = null;
 
-  constructor(parent: Branch<Leaf> | null = null, value = 0) {
+  constructor(parent: TreeBranch<Leaf> | null = null, value = 0) {
     this.#parent = parent;
     this.#value = value;
   }
@@ -35,13 +35,13 @@ export class Branch<Leaf> {
     return this.read === null && this.leaf === null;
   }
 
-  child(value: number): Branch<Leaf> {
-    this.#first ??= new Branch(this, value);
+  child(value: number): TreeBranch<Leaf> {
+    this.#first ??= new TreeBranch(this, value);
     if (this.#first.#value === value) return this.#first;
     this.#others ??= new Map();
     let child = this.#others.get(value);
     if (child === undefined) {
-      child = new Branch(this, value);
+      child = new TreeBranch(this, value);
       this.#others.set(value, child);
     }
     return child;
@@ -49,11 +49,11 @@ export class Branch<Leaf> {
 
   /** Evaluates the function in a state that leads to this unknown branch. `valueAt` supplies the places not read so far. */
   grow(evaluate: Evaluate<Leaf>, valueAt: ValueAt): void {
-    const known = new Map<Place, number>();
-    for (let branch: Branch<Leaf> = this; branch.#parent !== null; branch = branch.#parent)
+    const known = new Map<Column, number>();
+    for (let branch: TreeBranch<Leaf> = this; branch.#parent !== null; branch = branch.#parent)
       known.set(branch.#parent.read!, branch.#value);
     const { reads, leaf } = evaluate((place) => known.get(place) ?? valueAt(place));
-    let branch: Branch<Leaf> = this;
+    let branch: TreeBranch<Leaf> = this;
     for (const place of reads) {
       if (known.has(place)) continue;
       const value = valueAt(place);
@@ -65,16 +65,16 @@ export class Branch<Leaf> {
   }
 }
 
-export interface Memoized<Leaf> {
-  readonly root: Branch<Leaf>;
+export interface MemoizedFunction<Leaf> {
+  readonly root: TreeBranch<Leaf>;
   readonly evaluate: Evaluate<Leaf>;
 }
 
 /** Returns the result of a function in one state. `onRead` gets each place on which it depends. */
 export function resultOf<Leaf>(
-  { root, evaluate }: Memoized<Leaf>,
+  { root, evaluate }: MemoizedFunction<Leaf>,
   valueAt: ValueAt,
-  onRead?: (place: Place) => void,
+  onRead?: (place: Column) => void,
 ): Leaf {
   for (let branch = root; ; branch = branch.child(valueAt(branch.read!))) {
     if (branch.isUnknown) branch.grow(evaluate, valueAt);

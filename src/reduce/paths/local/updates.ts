@@ -6,29 +6,29 @@
 import { cached } from "../../../base/maps.ts";
 import type { Renaming } from "../../../engine/symmetry/renamings.ts";
 import { Unfit } from "../obstacles.ts";
-import type { Subject } from "../subject.ts";
-import { equivariant, type SpecCall } from "../symmetry/equivariance.ts";
-import type { Renamings } from "../symmetry/renamed.ts";
-import { type CallResult, type Message, UPDATE } from "./calls.ts";
+import type { DecomposedModel } from "../subject.ts";
+import { equivariant, type RenamableCall } from "../symmetry/equivariance.ts";
+import type { ColumnRenamings } from "../symmetry/renamed.ts";
+import { type LocalCallResult, type LocalMessage, UPDATE } from "./calls.ts";
 import type { Auditing } from "./evaluator.ts";
-import type { Layout, Place } from "./layout.ts";
-import type { Node } from "./nodes.ts";
-import { NO_CHANGE, type Outcomes, type Values } from "./outcomes.ts";
-import { Branch, type Evaluate, type Evaluation } from "./tree.ts";
+import type { RowLayout, Column } from "./layout.ts";
+import type { LocalNode } from "./nodes.ts";
+import { NO_CHANGE, type LocalOutcomes, type ColumnValues } from "./outcomes.ts";
+import { TreeBranch, type Evaluate, type LocalEvaluation } from "./tree.ts";
 
 /** An update that still changes a history after this many repetitions makes its graph infinite, or nearly so. */
 const REPEATS_MAX = 3;
 
 export class Updates {
-  readonly #subject: Subject;
-  readonly #layout: Layout;
-  readonly #renamings: Renamings;
-  readonly #outcomes: Outcomes;
-  readonly #messages: Message[];
-  readonly #known = new Map<string, Message>();
+  readonly #subject: DecomposedModel;
+  readonly #layout: RowLayout;
+  readonly #renamings: ColumnRenamings;
+  readonly #outcomes: LocalOutcomes;
+  readonly #messages: LocalMessage[];
+  readonly #known = new Map<string, LocalMessage>();
 
   /** Adds each new update to `messages`. */
-  constructor(subject: Subject, renamings: Renamings, outcomes: Outcomes, messages: Message[]) {
+  constructor(subject: DecomposedModel, renamings: ColumnRenamings, outcomes: LocalOutcomes, messages: LocalMessage[]) {
     this.#subject = subject;
     this.#layout = renamings.layout;
     this.#renamings = renamings;
@@ -37,10 +37,10 @@ export class Updates {
   }
 
   /** Returns the update that makes these writes wherever the cells have the values that the step has read. */
-  ofCells(allReads: Values, writes: Values, exempt: number): Message {
+  ofCells(allReads: ColumnValues, writes: ColumnValues, exempt: number): LocalMessage {
     const node = this.#layout.nodes.cells;
     const reads = new Map([...allReads].filter(([place]) => place.node === node.index));
-    const evaluate: Evaluate<CallResult> = (valueAt) => {
+    const evaluate: Evaluate<LocalCallResult> = (valueAt) => {
       const places = [...reads.keys()];
       const fits = places.every((place) => valueAt(place) === reads.get(place));
       return fits
@@ -51,7 +51,7 @@ export class Updates {
   }
 
   /** Returns the update that appends the events of one step. `codes` are the engine's operations. */
-  ofHistory(node: Node, codes: readonly number[], exempt: number): Message {
+  ofHistory(node: LocalNode, codes: readonly number[], exempt: number): LocalMessage {
     const [place] = this.#layout.places[node.index];
     return this.#update(node, `${exempt} ${codes.join()}`, (valueAt) => {
       const before = valueAt(place);
@@ -62,7 +62,7 @@ export class Updates {
     });
   }
 
-  #callOf(node: Node, codes: readonly number[]): SpecCall<number> {
+  #callOf(node: LocalNode, codes: readonly number[]): RenamableCall<number> {
     const { parts } = this.#subject.engine;
     const [place] = this.#layout.places[node.index];
     const codesUnder = (renaming: Renaming): number[] =>
@@ -78,7 +78,7 @@ export class Updates {
     };
   }
 
-  #appended({ slots: [slot] }: Node, codes: readonly number[], history: number, auditing: Auditing): number {
+  #appended({ slots: [slot] }: LocalNode, codes: readonly number[], history: number, auditing: Auditing): number {
     const { engine, evaluator } = this.#subject;
     return evaluator.during(() =>
       codes.reduce((before, code) => {
@@ -90,7 +90,7 @@ export class Updates {
   }
 
   /** This only saves time: the limit on vertices would end such a graph too. */
-  #expectNoCounting(node: Node, codes: readonly number[], history: number): void {
+  #expectNoCounting(node: LocalNode, codes: readonly number[], history: number): void {
     let before = history;
     for (let repeats = 0; repeats < REPEATS_MAX; repeats++) {
       const after = this.#appended(node, codes, before, "audited");
@@ -105,21 +105,21 @@ export class Updates {
     );
   }
 
-  #made(node: Node, reads: Values, writes: Values, exempt: number): Evaluation<CallResult> {
+  #made(node: LocalNode, reads: ColumnValues, writes: ColumnValues, exempt: number): LocalEvaluation<LocalCallResult> {
     const outcome = this.#outcomes.of(node.index, reads, { ...NO_CHANGE, isUpdate: true, writes, exempt });
     return { reads: [...reads.keys()], leaf: { outcomes: [outcome], boundsHit: 0 } };
   }
 
-  #update({ index: node }: Node, key: string, evaluate: Evaluate<CallResult>): Message {
+  #update({ index: node }: LocalNode, key: string, evaluate: Evaluate<LocalCallResult>): LocalMessage {
     return cached(this.#known, `${node} ${key}`, () => {
-      const message: Message = { id: this.#messages.length, node, link: -1, part: -1, calls: [] };
-      message.calls.push({ node, action: UPDATE, message, root: new Branch(), evaluate });
+      const message: LocalMessage = { id: this.#messages.length, node, link: -1, part: -1, calls: [] };
+      message.calls.push({ node, action: UPDATE, message, root: new TreeBranch(), evaluate });
       this.#messages.push(message);
       return message;
     });
   }
 }
 
-function textOf(values: ReadonlyMap<Place, number>): string {
+function textOf(values: ReadonlyMap<Column, number>): string {
   return [...values].map(([{ offset }, value]) => `${offset}=${value}`).join();
 }

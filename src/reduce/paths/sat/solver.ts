@@ -40,7 +40,7 @@ export interface SolverHooks {
   readonly proof?: ProofListener | undefined;
 }
 
-export class Solver {
+export class SatSolver {
   readonly #hooks: SolverHooks;
   readonly #store: ClauseStore;
   readonly #trail: Trail;

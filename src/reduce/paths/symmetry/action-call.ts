@@ -1,16 +1,16 @@
 /** Renames the effects of an action, and presents an action to the test of equivariance. */
 import type { Instance } from "../../../engine/evaluation/instances.ts";
 import type { Renaming } from "../../../engine/symmetry/renamings.ts";
-import { type Acted, Acting, type Effect } from "../local/effects.ts";
-import { BUDGETS, type Layout, type Place } from "../local/layout.ts";
-import type { Evaluation, ValueAt } from "../local/tree.ts";
-import type { Subject } from "../subject.ts";
-import type { SpecCall } from "./equivariance.ts";
-import type { RenamedPlaces } from "./renamed.ts";
+import { type Acted, Acting, type LocalEffect } from "../local/effects.ts";
+import { BUDGETS, type RowLayout, type Column } from "../local/layout.ts";
+import type { LocalEvaluation, ValueAt } from "../local/tree.ts";
+import type { DecomposedModel } from "../subject.ts";
+import type { RenamableCall } from "./equivariance.ts";
+import type { RenamedColumns } from "./renamed.ts";
 
-export function renamedEffect({ engine }: Subject, effect: Effect, renamed: RenamedPlaces): Effect {
+export function renamedEffect({ engine }: DecomposedModel, effect: LocalEffect, renamed: RenamedColumns): LocalEffect {
   const { renaming } = renamed;
-  const writes = new Map<Place, number>();
+  const writes = new Map<Column, number>();
   for (const [place, value] of effect.writes) writes.set(renamed.place(place), renamed.value(place, value));
   const operations = effect.operations.map((code) =>
     engine.parts.renameOperation(code, renaming, renaming.slots),
@@ -19,14 +19,14 @@ export function renamedEffect({ engine }: Subject, effect: Effect, renamed: Rena
 }
 
 /** `message` is the engine's id of the message that the instance receives, or -1. */
-export class ActionCall implements SpecCall<Acted> {
+export class ActionCall implements RenamableCall<Acted> {
   readonly name: string;
-  readonly #subject: Subject;
-  readonly #layout: Layout;
+  readonly #subject: DecomposedModel;
+  readonly #layout: RowLayout;
   readonly #instance: Instance;
   readonly #message: number;
 
-  constructor(subject: Subject, layout: Layout, instance: Instance, message: number) {
+  constructor(subject: DecomposedModel, layout: RowLayout, instance: Instance, message: number) {
     this.name = instance.action.name;
     this.#subject = subject;
     this.#layout = layout;
@@ -38,20 +38,20 @@ export class ActionCall implements SpecCall<Acted> {
     return this.#instanceUnder(renaming) === this.#instance && this.#messageUnder(renaming) === this.#message;
   }
 
-  evaluateRenamed(renaming: Renaming, valueAt: ValueAt): Evaluation<Acted> {
+  evaluateRenamed(renaming: Renaming, valueAt: ValueAt): LocalEvaluation<Acted> {
     const [instance, message] = [this.#instanceUnder(renaming), this.#messageUnder(renaming)];
     return new Acting(this.#subject, this.#layout, instance, message).evaluate(valueAt, "unaudited");
   }
 
   /** The class of a spend says whether the step has read its budget. So those reads belong to the result. */
-  describe({ reads, leaf }: Evaluation<Acted>, renamed: RenamedPlaces): string {
+  describe({ reads, leaf }: LocalEvaluation<Acted>, renamed: RenamedColumns): string {
     const budgets = new Set(reads.filter(({ node }) => node === BUDGETS).map(({ offset }) => offset));
     const effects = leaf.effects.map((effect) => this.#textOf(renamedEffect(this.#subject, effect, renamed)));
     return JSON.stringify([leaf.threw, leaf.boundsHit, [...budgets].sort(), effects.sort()]);
   }
 
   /** By lemma 1, the order of the sent messages does not matter. The order of the events of one history does. */
-  #textOf({ writes, operations, budget, wrote }: Effect): string {
+  #textOf({ writes, operations, budget, wrote }: LocalEffect): string {
     const { engine, nodes } = this.#subject;
     const slotOf = (code: number): number => engine.parts.operations.wordsOf(code).slot;
     const isSend = (code: number): boolean => nodes.at(slotOf(code)) === undefined;

@@ -10,8 +10,8 @@ import type { Engine } from "../../../engine/engine.ts";
 import { equalWords } from "../../../engine/parts/words.ts";
 import { Renaming } from "../../../engine/symmetry/renamings.ts";
 import { type Id, indexOfId, membersOf } from "../../../spec/values/ids.ts";
-import { dataOf, type Spend, type SpendData } from "../graph/spends.ts";
-import type { Subject } from "../subject.ts";
+import { dataOf, type BudgetedStep, type BudgetedStepData } from "../graph/spends.ts";
+import type { DecomposedModel } from "../subject.ts";
 
 /** Using only some renamings is sound, but leaves more cases. These are all that seven ids have. */
 const RENAMINGS_MAX = 5040;
@@ -21,13 +21,13 @@ const OTHER_SYMMETRIES_MAX = 24;
 
 export class CaseSymmetry {
   readonly #engine: Engine;
-  readonly #subject: Subject;
+  readonly #subject: DecomposedModel;
   readonly #start: number;
   readonly #renamings: Renaming[] = [];
   /** By spend: its image under each renaming. */
-  readonly #images = new Map<Spend, readonly Spend[]>();
+  readonly #images = new Map<BudgetedStep, readonly BudgetedStep[]>();
 
-  constructor(subject: Subject, start: number) {
+  constructor(subject: DecomposedModel, start: number) {
     const { engine } = subject;
     const { names } = engine.parts;
     const state = subject.starts[start];
@@ -42,19 +42,19 @@ export class CaseSymmetry {
     }
   }
 
-  keyOf(spends: readonly Spend[]): string {
+  keyOf(spends: readonly BudgetedStep[]): string {
     const least = this.#renamed(spends).reduce((one, other) => (compare(other, one) < 0 ? other : one));
     return `${this.#start} ${least.join(" ")}`;
   }
 
   /** Returns some renamings that map a case to itself. */
-  symmetriesOf(spends: readonly Spend[]): Renaming[] {
+  symmetriesOf(spends: readonly BudgetedStep[]): Renaming[] {
     const [own, ...others] = this.#renamed(spends);
     return this.#fewOf(this.#renamings.slice(1).filter((_, at) => compare(others[at], own) === 0));
   }
 
   /** Returns some renamings that leave each spend of a case as it is. */
-  stabilizersOf(spends: readonly Spend[]): Renaming[] {
+  stabilizersOf(spends: readonly BudgetedStep[]): Renaming[] {
     const fixesAll = (at: number): boolean =>
       spends.every((spend) => this.#cachedImagesOf(spend)[at] === spend);
     return this.#fewOf(this.#renamings.filter((_, at) => at > 0 && fixesAll(at)));
@@ -68,23 +68,23 @@ export class CaseSymmetry {
   }
 
   /** Returns the sorted spends under each renaming. The first renaming is the identity. */
-  #renamed(spends: readonly Spend[]): Spend[][] {
+  #renamed(spends: readonly BudgetedStep[]): BudgetedStep[][] {
     const images = spends.map((spend) => this.#cachedImagesOf(spend));
     return this.#renamings.map((_, at) => images.map((all) => all[at]).sort());
   }
 
-  #cachedImagesOf(spend: Spend): readonly Spend[] {
+  #cachedImagesOf(spend: BudgetedStep): readonly BudgetedStep[] {
     return cached(this.#images, spend, () => this.#imagesOf(dataOf(spend)));
   }
 
   /** Renamings that agree on the ids of a spend give the same image. */
-  #imagesOf(spend: SpendData): Spend[] {
+  #imagesOf(spend: BudgetedStepData): BudgetedStep[] {
     const { firstName } = this.#engine.parts.names;
     const names = new Set<number>();
     this.#imageOf(spend, this.#renamings[0], (set, index) => {
       if (firstName[set] >= 0) names.add(firstName[set] + index);
     });
-    const known = new Map<string, Spend>();
+    const known = new Map<string, BudgetedStep>();
     return this.#renamings.map((renaming) =>
       cached(known, [...names].map((name) => renaming.to[name]).join(), () => this.#imageOf(spend, renaming)),
     );
@@ -92,10 +92,10 @@ export class CaseSymmetry {
 
   /** `onId` gets each id that the spend mentions. */
   #imageOf(
-    [node, budget, amount, changes]: SpendData,
+    [node, budget, amount, changes]: BudgetedStepData,
     renaming: Renaming,
     onId?: (set: number, index: number) => void,
-  ): Spend {
+  ): BudgetedStep {
     const { model, parts } = this.#engine;
     const { nodes } = this.#subject;
     const naming = (set: number, index: number): number => {
@@ -115,11 +115,11 @@ export class CaseSymmetry {
     const id = nodes.ids.at(node);
     const renamedNode = id === undefined ? node : nodes.named(renamedId(id))!.index;
     const sorted = renamedChanges.sort((a, b) => a[0] - b[0] || a[1] - b[1]);
-    return JSON.stringify([renamedNode, budget, amount, sorted] satisfies SpendData);
+    return JSON.stringify([renamedNode, budget, amount, sorted] satisfies BudgetedStepData);
   }
 }
 
-function compare(some: readonly Spend[], others: readonly Spend[]): number {
+function compare(some: readonly BudgetedStep[], others: readonly BudgetedStep[]): number {
   for (let at = 0; at < some.length; at++) if (some[at] !== others[at]) return some[at] < others[at] ? -1 : 1;
   return 0;
 }

@@ -15,48 +15,48 @@
 import type { ScalarsetMembers } from "../../../engine/symmetry/permutation.ts";
 import type { Renaming } from "../../../engine/symmetry/renamings.ts";
 import { arrangementCount, arrangements, classesOf } from "../../../sanitizer/audit/renamings/alike-ids.ts";
-import type { Place } from "../local/layout.ts";
-import type { Evaluation, ValueAt } from "../local/tree.ts";
+import type { Column } from "../local/layout.ts";
+import type { LocalEvaluation, ValueAt } from "../local/tree.ts";
 import { NotEquivariant } from "../obstacles.ts";
-import { type RenamedPlaces, type Renamings, renamedValueAt } from "./renamed.ts";
+import { type RenamedColumns, type ColumnRenamings, renamedValueAt } from "./renamed.ts";
 
 /** The test tries at most this many renamings of one evaluation. These are all that seven ids have. */
 const RENAMINGS_MAX = 5040;
 
 /** An instance of an action with its message, an instance of a property, or the events that a step adds to a history. */
-export interface SpecCall<Leaf> {
+export interface RenamableCall<Leaf> {
   readonly name: string;
   /** Whether the renaming leaves the arguments of the call as they are. */
   isFixedBy(renaming: Renaming): boolean;
   /** Evaluates the renamed call, without the audit. */
-  evaluateRenamed(renaming: Renaming, valueAt: ValueAt): Evaluation<Leaf>;
+  evaluateRenamed(renaming: Renaming, valueAt: ValueAt): LocalEvaluation<Leaf>;
   /** Describes the renamed result. Two results with the same description give the same steps or answers. */
-  describe(evaluation: Evaluation<Leaf>, renamed: RenamedPlaces): string;
+  describe(evaluation: LocalEvaluation<Leaf>, renamed: RenamedColumns): string;
 }
 
 /** Returns the evaluation with the reads of all its renamings. Throws NotEquivariant if it breaks the condition. */
 export function equivariant<Leaf>(
-  renamings: Renamings,
-  call: SpecCall<Leaf>,
-  evaluation: Evaluation<Leaf>,
+  renamings: ColumnRenamings,
+  call: RenamableCall<Leaf>,
+  evaluation: LocalEvaluation<Leaf>,
   valueAt: ValueAt,
-): Evaluation<Leaf> {
+): LocalEvaluation<Leaf> {
   return renamings.names.order > 1
     ? new RenamingTest(renamings, call, evaluation, valueAt).run()
     : evaluation;
 }
 
 class RenamingTest<Leaf> {
-  readonly #renamings: Renamings;
+  readonly #renamings: ColumnRenamings;
   readonly #names: ScalarsetMembers;
-  readonly #call: SpecCall<Leaf>;
-  readonly #evaluation: Evaluation<Leaf>;
+  readonly #call: RenamableCall<Leaf>;
+  readonly #evaluation: LocalEvaluation<Leaf>;
   readonly #valueAt: ValueAt;
   readonly #result: string;
   /** The reads of all renamings so far, in the names of the evaluation. */
-  readonly #reads: Set<Place>;
+  readonly #reads: Set<Column>;
 
-  constructor(renamings: Renamings, call: SpecCall<Leaf>, evaluation: Evaluation<Leaf>, valueAt: ValueAt) {
+  constructor(renamings: ColumnRenamings, call: RenamableCall<Leaf>, evaluation: LocalEvaluation<Leaf>, valueAt: ValueAt) {
     this.#renamings = renamings;
     this.#names = renamings.names;
     this.#call = call;
@@ -66,7 +66,7 @@ class RenamingTest<Leaf> {
     this.#reads = new Set(evaluation.reads);
   }
 
-  run(): Evaluation<Leaf> {
+  run(): LocalEvaluation<Leaf> {
     // A further read may distinguish ids that seemed alike, so the test is repeated until there is none.
     for (let readCount = -1; readCount < this.#reads.size;) {
       readCount = this.#reads.size;
@@ -85,7 +85,7 @@ class RenamingTest<Leaf> {
 
   #areAlike(a: number, b: number): boolean {
     const { forth: swap } = this.#renamings.of(this.#names.swap(a, b).to);
-    const keepsValue = (place: Place): boolean =>
+    const keepsValue = (place: Column): boolean =>
       this.#reads.has(swap.place(place)) &&
       this.#valueAt(swap.place(place)) === swap.value(place, this.#valueAt(place));
     return (

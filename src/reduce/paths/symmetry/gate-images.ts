@@ -9,17 +9,17 @@
  * The gate of a question is a choice without an image. That keeps out the clauses of lemma 9, and all that are derived from them.
  */
 import { FALSE, TRUE } from "../formula/circuit.ts";
-import type { Formula } from "../formula/formula.ts";
+import type { CaseFormula } from "../formula/formula.ts";
 import { type Graph, moveTo, type Vertex } from "../graph/graph.ts";
 import type { Literal } from "../sat/cnf.ts";
 import { NO_IMAGE } from "../sat/symmetric-clauses.ts";
-import type { RenamedPlaces } from "./renamed.ts";
+import type { RenamedColumns } from "./renamed.ts";
 
 /** A gate, and the gate of the renamed event if the formula has one. */
 type GatePair = readonly [gate: Literal | undefined, image: Literal | undefined];
 
 /** Returns by variable the image of its gate, or NO_IMAGE. Returns null if the renaming does not map the formula onto itself. */
-export function gateImages(formula: Formula, renamed: RenamedPlaces): Int32Array | null {
+export function gateImages(formula: CaseFormula, renamed: RenamedColumns): Int32Array | null {
   const { circuit } = formula;
   const vertices = renamedVertices(formula.graph, renamed);
   if (vertices === null) return null;
@@ -58,7 +58,7 @@ export function gateImages(formula: Formula, renamed: RenamedPlaces): Int32Array
 }
 
 /** Returns by vertex the renamed one; null if the graphs lack one. */
-function renamedVertices({ abstraction, vertices }: Graph, renamed: RenamedPlaces): Vertex[] | null {
+function renamedVertices({ abstraction, vertices }: Graph, renamed: RenamedColumns): Vertex[] | null {
   const byKey = new Map(vertices.map((vertex) => [`${vertex.core.id} ${vertex.spent}`, vertex]));
   const images = vertices.map(({ node, core, spent }) => {
     const values = core.values.slice();
@@ -70,7 +70,7 @@ function renamedVertices({ abstraction, vertices }: Graph, renamed: RenamedPlace
   return images.every((image) => image !== undefined) ? images : null;
 }
 
-function* choicePairs({ graph, isLast, taken }: Formula, vertices: readonly Vertex[]): Generator<GatePair> {
+function* choicePairs({ graph, isLast, taken }: CaseFormula, vertices: readonly Vertex[]): Generator<GatePair> {
   for (const { id } of graph.vertices) yield [isLast[id], isLast[vertices[id].id]];
   for (const { id, from, to } of graph.moves) {
     const image = moveTo(vertices[from.id], vertices[to.id].core, to.spent);
@@ -80,9 +80,9 @@ function* choicePairs({ graph, isLast, taken }: Formula, vertices: readonly Vert
 
 /** The updates of shared nodes get no image. So a formula that has such an update as a condition gets none either. */
 function* eventPairs(
-  formula: Formula,
+  formula: CaseFormula,
   vertices: readonly Vertex[],
-  renamed: RenamedPlaces,
+  renamed: RenamedColumns,
 ): Generator<GatePair> {
   const { graph, visited, facts } = formula;
   const { layout, steps } = graph.abstraction;

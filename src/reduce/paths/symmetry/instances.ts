@@ -7,15 +7,15 @@ import { dismissSpecError } from "../../../engine/evaluation/evaluate-spec.ts";
 import type { Instance } from "../../../engine/evaluation/instances.ts";
 import { type RenamedInstances, type Renaming, swapsOf } from "../../../engine/symmetry/renamings.ts";
 import { RuleError } from "../../../spec/errors.ts";
-import type { Node, Nodes } from "../local/nodes.ts";
+import type { LocalNode, LocalNodes } from "../local/nodes.ts";
 import { NotEquivariant } from "../obstacles.ts";
 import { renamedNode } from "./renamed.ts";
 
 export interface Instances {
   readonly engine: Engine;
-  readonly nodes: Nodes;
+  readonly nodes: LocalNodes;
   /** By action instance: the node that takes its steps. */
-  readonly actors: readonly Node[];
+  readonly actors: readonly LocalNode[];
   /** By action. */
   readonly renamedInstances: readonly RenamedInstances<Instance>[];
 }

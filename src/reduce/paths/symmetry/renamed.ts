@@ -8,9 +8,9 @@ import type { Engine } from "../../../engine/engine.ts";
 import type { ScalarsetMembers } from "../../../engine/symmetry/permutation.ts";
 import { Renaming } from "../../../engine/symmetry/renamings.ts";
 import { type Id, indexOfId, membersOf } from "../../../spec/values/ids.ts";
-import { BUDGETS, type Layout, NO_ENTRY, type Place } from "../local/layout.ts";
-import type { Node, Nodes } from "../local/nodes.ts";
-import { type Evaluation, type Memoized, resultOf, type ValueAt } from "../local/tree.ts";
+import { BUDGETS, type RowLayout, NO_ENTRY, type Column } from "../local/layout.ts";
+import type { LocalNode, LocalNodes } from "../local/nodes.ts";
+import { type LocalEvaluation, type MemoizedFunction, resultOf, type ValueAt } from "../local/tree.ts";
 
 export function renamedId({ model, parts }: Engine, id: Id, renaming: Renaming): Id {
   const set = model.idSets.find(({ name }) => name === id.set)!;
@@ -18,17 +18,17 @@ export function renamedId({ model, parts }: Engine, id: Id, renaming: Renaming):
   return first < 0 ? id : membersOf(set)[renaming.to[first + indexOfId(id)]];
 }
 
-export function renamedNode(engine: Engine, nodes: Nodes, node: Node, renaming: Renaming): Node {
+export function renamedNode(engine: Engine, nodes: LocalNodes, node: LocalNode, renaming: Renaming): LocalNode {
   const id = nodes.ids.at(node.index);
   return id === undefined ? node : nodes.named(renamedId(engine, id, renaming))!;
 }
 
-export class RenamedPlaces {
+export class RenamedColumns {
   readonly renaming: Renaming;
-  readonly #layout: Layout;
-  readonly #places = new Map<Place, Place>();
+  readonly #layout: RowLayout;
+  readonly #places = new Map<Column, Column>();
 
-  constructor(layout: Layout, renaming: Renaming) {
+  constructor(layout: RowLayout, renaming: Renaming) {
     this.#layout = layout;
     this.renaming = renaming;
   }
@@ -38,7 +38,7 @@ export class RenamedPlaces {
     return renamedNode(engine, nodes, nodes.all[index], this.renaming).index;
   }
 
-  place(place: Place): Place {
+  place(place: Column): Column {
     let renamed = this.#places.get(place);
     if (renamed === undefined) {
       renamed = place.node === BUDGETS ? place : this.#moved(place);
@@ -47,7 +47,7 @@ export class RenamedPlaces {
     return renamed;
   }
 
-  #moved({ field, slot, key, isAfter }: Place): Place {
+  #moved({ field, slot, key, isAfter }: Column): Column {
     const layout = this.#layout;
     const { places } = layout.storedAt(this.renaming.slots[slot])!.find((stored) => stored.field === field)!;
     const place =
@@ -55,7 +55,7 @@ export class RenamedPlaces {
     return isAfter ? layout.afterStep(place) : place;
   }
 
-  value({ field, key }: Place, value: number): number {
+  value({ field, key }: Column, value: number): number {
     const { parts } = this.#layout.engine;
     if (field === null || (key !== null && value === NO_ENTRY)) return value;
     if (key === null) return parts.rename(field.kind, value, this.renaming);
@@ -65,16 +65,16 @@ export class RenamedPlaces {
 
 /** A renaming and its inverse. */
 export interface RenamingPair {
-  readonly forth: RenamedPlaces;
-  readonly back: RenamedPlaces;
+  readonly forth: RenamedColumns;
+  readonly back: RenamedColumns;
 }
 
-export class Renamings {
+export class ColumnRenamings {
   readonly names: ScalarsetMembers;
-  readonly layout: Layout;
+  readonly layout: RowLayout;
   readonly #byRank = new Map<number, RenamingPair>();
 
-  constructor(layout: Layout) {
+  constructor(layout: RowLayout) {
     this.names = layout.engine.parts.names;
     this.layout = layout;
   }
@@ -86,8 +86,8 @@ export class Renamings {
     return cached(this.#byRank, rank, () => {
       const renaming = new Renaming(layout.engine.model, this.names, { rank, to });
       return {
-        forth: new RenamedPlaces(layout, renaming),
-        back: new RenamedPlaces(layout, renaming.inverse),
+        forth: new RenamedColumns(layout, renaming),
+        back: new RenamedColumns(layout, renaming.inverse),
       };
     });
   }
@@ -112,11 +112,11 @@ export function renamedValueAt({ forth, back }: RenamingPair, valueAt: ValueAt):
 
 /** Returns the result of the shared function on the renamed state, with its reads in the caller's names. */
 export function sharedEvaluation<Leaf>(
-  shared: Memoized<Leaf>,
+  shared: MemoizedFunction<Leaf>,
   pair: RenamingPair,
   valueAt: ValueAt,
-): Evaluation<Leaf> {
-  const reads: Place[] = [];
+): LocalEvaluation<Leaf> {
+  const reads: Column[] = [];
   const leaf = resultOf(shared, renamedValueAt(pair, valueAt), (place) => reads.push(pair.back.place(place)));
   return { reads, leaf };
 }

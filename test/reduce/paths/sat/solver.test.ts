@@ -2,16 +2,16 @@
 import { describe, expect, test, vi } from "vitest";
 import { ClauseStore } from "../../../../src/reduce/paths/sat/clause-store.ts";
 import { type Cnf, not } from "../../../../src/reduce/paths/sat/cnf.ts";
-import { Solver } from "../../../../src/reduce/paths/sat/solver.ts";
+import { SatSolver } from "../../../../src/reduce/paths/sat/solver.ts";
 import { MORE, TIMEOUT_MS } from "../../../support/random-runs.ts";
 import { Dice } from "../../../support/written/dice.ts";
 import { cnfOf, pigeonholes, plantedClauses, randomLiterals } from "./formulas.ts";
 import { ProofChecker } from "./proof-checker.ts";
 import { compareWithTruthTable } from "./truth-table.ts";
 
-function checkedSolver(cnf: Cnf): { solver: Solver; proof: ProofChecker } {
+function checkedSolver(cnf: Cnf): { solver: SatSolver; proof: ProofChecker } {
   const proof = new ProofChecker(cnf);
-  return { solver: new Solver(cnf, { onWork: () => {}, proof }), proof };
+  return { solver: new SatSolver(cnf, { onWork: () => {}, proof }), proof };
 }
 
 describe("the solver", () => {
@@ -64,7 +64,7 @@ describe("the solver", () => {
     const onWork = (amount: number): void => {
       if (amounts.push(amount) === 5000) throw new Error("interrupted");
     };
-    expect(() => new Solver(cnf, { onWork }).solve(isCrowded)).toThrow("interrupted");
+    expect(() => new SatSolver(cnf, { onWork }).solve(isCrowded)).toThrow("interrupted");
     expect(Math.max(...amounts)).toBeLessThanOrEqual(cnf.variableCount + 1);
   });
 });
@@ -109,7 +109,7 @@ describe("the proof checker", () => {
     const weaker = pigeonholes(4).cnf;
     // The last hole may now hold all five pigeons.
     weaker.exclusions.length -= 2 * 5;
-    const solver = new Solver(cnf, { onWork: () => {}, proof: new ProofChecker(weaker) });
+    const solver = new SatSolver(cnf, { onWork: () => {}, proof: new ProofChecker(weaker) });
     expect(() => solver.solve(isCrowded)).toThrow("does not follow");
   });
 });

@@ -1,7 +1,7 @@
 /** Compares the solver with a table of all assignments, on one random formula that grows until it has no model. */
 import { ok } from "node:assert/strict";
 import type { Literal } from "../../../../src/reduce/paths/sat/cnf.ts";
-import { Solver } from "../../../../src/reduce/paths/sat/solver.ts";
+import { SatSolver } from "../../../../src/reduce/paths/sat/solver.ts";
 import { Dice } from "../../../support/written/dice.ts";
 import { cnfOf, randomLiterals } from "./formulas.ts";
 import { ProofChecker } from "./proof-checker.ts";
@@ -31,7 +31,7 @@ export function compareWithTruthTable(seed: number): boolean[] {
   let rows = Array.from({ length: 2 ** count }, (_, row) => row).filter((row) =>
     isModel((literal) => isTrueIn(row, literal)),
   );
-  const solver = new Solver(cnf, { onWork: () => {}, proof: new ProofChecker(cnf) });
+  const solver = new SatSolver(cnf, { onWork: () => {}, proof: new ProofChecker(cnf) });
   const answers: boolean[] = [];
   for (;;) {
     const assumption = dice.below(2 * count);
