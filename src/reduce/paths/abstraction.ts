@@ -1,10 +1,10 @@
 /** The model with one choice of precisions, and the caches that are valid for it. */
-import { BudgetedStepClasses } from "./graph/spends.ts";
+import { BudgetedStepClasses } from "./graph/budgeted-steps.ts";
 import { PredicateTrees } from "./local/answers.ts";
 import type { LocalMessage } from "./local/calls.ts";
 import type { Precision } from "./local/fields.ts";
 import { RowLayout } from "./local/layout.ts";
-import { coreValues, type NodeRow, RowTable } from "./local/rows.ts";
+import { type NodeRow, projectedValues, RowTable } from "./local/rows.ts";
 import { LocalSteps } from "./local/steps.ts";
 import type { DecomposedModel } from "./subject.ts";
 import { ColumnRenamings } from "./symmetry/renamed.ts";
@@ -16,8 +16,8 @@ export class Abstraction {
   readonly renamings: ColumnRenamings;
   readonly steps: LocalSteps;
   readonly answers: PredicateTrees;
-  readonly spends: BudgetedStepClasses;
-  readonly cores = new RowTable();
+  readonly budgetedSteps: BudgetedStepClasses;
+  readonly projections = new RowTable();
 
   constructor(subject: DecomposedModel, precisions: readonly Precision[]) {
     this.subject = subject;
@@ -26,11 +26,11 @@ export class Abstraction {
     this.renamings = new ColumnRenamings(this.layout);
     this.steps = new LocalSteps(subject, this.layout, this.renamings);
     this.answers = new PredicateTrees(subject, this.layout, this.renamings);
-    this.spends = new BudgetedStepClasses(this.layout);
+    this.budgetedSteps = new BudgetedStepClasses(this.layout);
   }
 
-  coreOf(node: number, row: readonly number[]): NodeRow {
-    return this.cores.intern(node, coreValues(this.layout, node, row));
+  projectionOf(node: number, row: readonly number[]): NodeRow {
+    return this.projections.intern(node, projectedValues(this.layout, node, row));
   }
 
   /** Returns the rows of all nodes in a state. */

@@ -21,17 +21,17 @@ type Reasons = NonNullable<SearchData["whyNever"]>;
  */
 export function enterFindings(
   { engine, stats, control }: WorkerContext,
-  { agenda, solver }: PathsSearch,
+  { worklist, solver }: PathsSearch,
 ): void {
   const { findings, transitions, checks, model } = engine;
-  for (const question of solver.questions.filter(({ name }) => agenda.settled.includes(name))) {
-    if ("check" in question) findings.noteFound(question.check, FOUND.false);
-    else if (question.about === "error") findings.noteActionError(question.action);
+  for (const query of solver.queries.filter(({ name }) => worklist.settled.includes(name))) {
+    if ("check" in query) findings.noteFound(query.check, FOUND.false);
+    else if (query.about === "error") findings.noteActionError(query.action);
     else {
-      stats.fill(1, STATS.first + 2 * question.action, STATS.first + 2 * question.action + 2);
-      const { transport } = model.actions[question.action];
+      stats.fill(1, STATS.first + 2 * query.action, STATS.first + 2 * query.action + 2);
+      const { transport } = model.actions[query.action];
       // No graph has a fact about a loss or a duplicate, which always changes its network.
-      if (transport !== null) transitions.refused.note(question.action, [true], 0);
+      if (transport !== null) transitions.refused.note(query.action, [true], 0);
       const budget = transport?.budget;
       if (budget !== undefined && model.variables.includes(budget))
         control[BFS.boundsHit] |= transitions.bitOfBudget[budget.ordinal];
@@ -45,7 +45,7 @@ export function enterFindings(
   for (const { ordinal } of model.outages?.variables ?? [])
     control[BFS.boundsHit] |= transitions.bitOfBudget[ordinal];
   for (const check of checks.all) if (check.kind === "constraint") findings.noteFound(check, FOUND.false);
-  for (const solved of agenda.solved) {
+  for (const solved of worklist.solved) {
     control[BFS.boundsHit] |= solved.limitsHit;
     for (const [action, facts] of solved.ofActions.entries()) {
       const outcomes = (facts & ACTION_FACT.hadOutcome) === 0 ? [] : [(facts & ACTION_FACT.wrote) !== 0];
@@ -55,27 +55,25 @@ export function enterFindings(
 }
 
 /** The graphs have no losses or duplicates. Returns the name of such an action if it may be enabled, but no walk has shown it. */
-export function undecidedTransport({ agenda, solver }: PathsSearch): string | null {
+export function undecidedTransport({ worklist, solver }: PathsSearch): string | null {
   const { actions } = solver.subject.engine.model;
-  const undecided = solver.questions.find((question) => {
-    const network = question.about === "enabled" ? actions[question.action].transport?.network : undefined;
+  const undecided = solver.queries.find((query) => {
+    const network = query.about === "enabled" ? actions[query.action].transport?.network : undefined;
     return (
       network !== undefined &&
-      !agenda.settled.includes(question.name) &&
-      messagesOn(network, agenda.solved).length > 0
+      !worklist.settled.includes(query.name) &&
+      messagesOn(network, worklist.solved).length > 0
     );
   });
   return undecided?.name ?? null;
 }
 
 /** Returns the name of an action that may be enabled only during an outage. */
-export function undecidedIdleAction({ agenda, solver }: PathsSearch): string | null {
-  const idle = agenda.solved.flatMap(({ idleActions }) => idleActions);
-  const undecided = solver.questions.find(
-    (question) =>
-      question.about === "enabled" &&
-      idle.includes(question.action) &&
-      !agenda.settled.includes(question.name),
+export function undecidedIdleAction({ worklist, solver }: PathsSearch): string | null {
+  const idle = worklist.solved.flatMap(({ idleActions }) => idleActions);
+  const undecided = solver.queries.find(
+    (query) =>
+      query.about === "enabled" && idle.includes(query.action) && !worklist.settled.includes(query.name),
   );
   return undecided?.name ?? null;
 }
@@ -90,12 +88,12 @@ function messagesOn({ ordinal }: StateVariable, solved: readonly SolvedCase[]): 
  * A step property is vacuous if none of its enabled actions changes the state. Returns the name of one whose actions do that in the
  * graphs, but in none of the first walks.
  */
-export function undecidedStepProperty({ agenda, solver }: PathsSearch): string | null {
+export function undecidedStepProperty({ worklist, solver }: PathsSearch): string | null {
   const { subject, firstWalks } = solver;
   const writesInGraphs = (action: number): boolean =>
-    agenda.solved.some(({ ofActions }) => (ofActions[action] & ACTION_FACT.wrote) !== 0);
-  const enabled = solver.questions.flatMap((question) =>
-    question.about === "enabled" && agenda.settled.includes(question.name) ? question.action : [],
+    worklist.solved.some(({ ofActions }) => (ofActions[action] & ACTION_FACT.wrote) !== 0);
+  const enabled = solver.queries.flatMap((query) =>
+    query.about === "enabled" && worklist.settled.includes(query.name) ? query.action : [],
   );
   const undecided = subject.stepChecks.find(({ except }) => {
     const actions = enabled.filter((action) => !except.has(action));
@@ -105,11 +103,11 @@ export function undecidedStepProperty({ agenda, solver }: PathsSearch): string |
 }
 
 /** The engine's reasons take each outcome for a real one. A budget of 0 is a true reason in any case. */
-export function whyNeverOf({ agenda, solver }: PathsSearch, given: Reasons = {}): Reasons {
+export function whyNeverOf({ worklist, solver }: PathsSearch, given: Reasons = {}): Reasons {
   const { actions } = solver.subject.engine.model;
   const hadOutcome = (name: string): boolean => {
     const action = actions.findIndex((one) => one.name === name);
-    return agenda.solved.some(({ ofActions }) => (ofActions[action] & ACTION_FACT.hadOutcome) !== 0);
+    return worklist.solved.some(({ ofActions }) => (ofActions[action] & ACTION_FACT.hadOutcome) !== 0);
   };
   const corrected = Object.entries(given).map(([name, reason]) =>
     hadOutcome(name) && !reason.startsWith(EMPTY_BUDGET)
@@ -123,13 +121,13 @@ export function whyNeverOf({ agenda, solver }: PathsSearch, given: Reasons = {})
  * A warning about a value needs a real one, so it comes from the first walks. A message is never sent if no graph has it.
  * Neither kind depends on the workers, although each of their engines has other values.
  */
-export function warningsOf({ agenda, solver }: PathsSearch): SearchData["specWarnings"] {
+export function warningsOf({ worklist, solver }: PathsSearch): SearchData["specWarnings"] {
   const { model, parts } = solver.subject.engine;
   const { samples } = solver.firstWalks;
   const decoded = (encoded: string): unknown => parts.codec.decode(Buffer.from(encoded, "hex"));
   const possible: Samples = (variable) => [
     ...samples(variable),
-    ...messagesOn(variable, agenda.solved).map(decoded),
+    ...messagesOn(variable, worklist.solved).map(decoded),
   ];
   const warningsIn = (values: Samples) => specWarningsIn(model, values, () => false);
   return [

@@ -1,6 +1,6 @@
 /**
  * The method "paths" of `--reduce`, as the programs of its workers. It stores no global state. It splits the behaviours into
- * cases by their spends, builds a graph for each node, and asks a SAT solver for one path per node on which every received
+ * cases by their budgeted steps, builds a graph for each node, and asks a SAT solver for one path per node on which every received
  * message is sent. docs/internals/paths.md has the method, and the lemmas that make a pass a proof.
  *
  * It checks no deadlock and no temporal property. It gives the result of an exact search, or throws an objection.
@@ -77,7 +77,7 @@ export class PathsProgram {
     const holder = { known: new Set<string>(), hold: (key: string, one: Observation) => held.set(key, one) };
     holdingObservations(holder, () => withoutOutages(this.#context.engine.model, () => this.#searchCases()));
     if (this.#isFirst) this.#conclude();
-    if (this.#isFirst || typeof this.#search?.agenda.ending === "string")
+    if (this.#isFirst || typeof this.#search?.worklist.ending === "string")
       for (const [key, one] of held) observe(key, one);
   }
 
@@ -101,7 +101,7 @@ export class PathsProgram {
       );
       this.#search = search;
       search.run(() => this.#showProgress(search));
-      if (typeof search.agenda.ending === "string") search.solver.subject.evaluator.finishAudit();
+      if (typeof search.worklist.ending === "string") search.solver.subject.evaluator.finishAudit();
       expectErasable(engine.model);
     } catch (error) {
       if (!(error instanceof PathsStopped)) throw this.#objection(obstacleIn(error, engine.model));
@@ -109,10 +109,10 @@ export class PathsProgram {
   }
 
   /** The counters of states count cases. */
-  #showProgress({ agenda }: PathsSearch): void {
+  #showProgress({ worklist }: PathsSearch): void {
     const { stats } = this.#context;
-    stats[STATS.generated] = stats[STATS.distinct] = agenda.caseCount;
-    stats[STATS.expanded] = agenda.solved.length;
+    stats[STATS.generated] = stats[STATS.distinct] = worklist.caseCount;
+    stats[STATS.expanded] = worklist.solved.length;
   }
 
   /** An objection reports no violation, so a search that has found one must claim nothing. */
@@ -127,9 +127,9 @@ export class PathsProgram {
     if (isOfSymmetry && this.#context.engine.model.arrangedSets.size === 0)
       return new ObjectionError({ reason: "asymmetric-instance", because });
     const search = this.#search;
-    const hasClaim = (!isFinal || isLimit) && search?.agenda.violations.length === 0;
+    const hasClaim = (!isFinal || isLimit) && search?.worklist.violations.length === 0;
     const progress = search && {
-      solved: isFinal ? [] : search.agenda.solved,
+      solved: isFinal ? [] : search.worklist.solved,
       counts: { ...search.counts, ...(!hasClaim && { completeSpends: -1 }) },
     };
     return new ObjectionError(
@@ -143,7 +143,7 @@ export class PathsProgram {
   #conclude(): void {
     const { control, reporter } = this.#context;
     const search = this.#search;
-    const ending = search?.agenda.ending ?? null;
+    const ending = search?.worklist.ending ?? null;
     const stop = ending === null ? control[CONTROL.interrupt] : STOP.none;
     assert(ending !== null || stop !== STOP.none, "a search without an ending was stopped");
     // The search of sets may need less memory.
@@ -159,12 +159,12 @@ export class PathsProgram {
     this.#context.enter(PHASE.end);
     if (search !== null) enterFindings(this.#context, search);
     if (search !== null && control[CONTROL.interrupt] !== STOP.interrupt)
-      this.#trace(search.agenda.violations);
+      this.#trace(search.worklist.violations);
     reporter.outcomes(this.#outcomes());
   }
 
   #whyUndecided(search: PathsSearch): string | null {
-    const { ending, violations } = search.agenda;
+    const { ending, violations } = search.worklist;
     const { expectedFailure } = this.#context.options;
     // The search of sets may meet the expected failure first.
     if (ending === "violated" && expectedFailure !== undefined && violations[0].name !== expectedFailure)

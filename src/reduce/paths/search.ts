@@ -1,16 +1,16 @@
-/** One worker's part of the search by paths: its solver, and its copy of the agenda. */
+/** One worker's part of the search by paths: its solver, and its copy of the worklist. */
 import type { PathCounts } from "../../engine/objections/paths.ts";
 import type { WorkerContext } from "../../search/context.ts";
 import type { CaseBoard } from "../../search/methods/case-board.ts";
 import { STATE_SLOTS } from "../sets/box-space.ts";
-import { Worklist } from "./cases/agenda.ts";
 import type { SolvedCase } from "./cases/case.ts";
 import { CaseSolver } from "./cases/case-solver.ts";
 import { workOnCases } from "./cases/team.ts";
+import { Worklist } from "./cases/worklist.ts";
 
 export class PathsSearch {
   readonly solver: CaseSolver;
-  readonly agenda: Worklist;
+  readonly worklist: Worklist;
   readonly #board: CaseBoard;
   readonly #mustStop: () => boolean;
 
@@ -24,7 +24,7 @@ export class PathsSearch {
     this.#mustStop = mustStop;
     this.solver = new CaseSolver(context, () => mustStop() || board.isClosed);
     const { subject, shown } = this.solver;
-    this.agenda = new Worklist({
+    this.worklist = new Worklist({
       startCount: subject.starts.length,
       precisions: subject.fields.map(({ precision }) => precision),
       shown,
@@ -32,13 +32,13 @@ export class PathsSearch {
       workMax: paths.workMax,
       verticesMax: options.statesMax ?? Number.POSITIVE_INFINITY,
     });
-    for (const result of paths.solved as readonly SolvedCase[]) this.agenda.add(result);
+    for (const result of paths.solved as readonly SolvedCase[]) this.worklist.add(result);
   }
 
   run(onProgress: () => void = () => {}): void {
-    const { agenda, solver } = this;
+    const { worklist, solver } = this;
     workOnCases({
-      agenda,
+      worklist,
       board: this.#board,
       solve: (job) => solver.solve(job),
       mustStop: this.#mustStop,
@@ -47,7 +47,7 @@ export class PathsSearch {
   }
 
   get counts(): PathCounts {
-    const { solved, caseCount, vertexCount, completeSpends } = this.agenda;
+    const { solved, caseCount, vertexCount, completeSpends } = this.worklist;
     return {
       done: solved.length,
       waiting: caseCount - solved.length,

@@ -12,9 +12,9 @@ import { engineMemory } from "../../walks/model-subject.ts";
 import type { ModelSystem } from "../../walks/model-system.ts";
 import type { WalkTrace } from "../../walks/system.ts";
 import { whyNoPaths } from "../paths/accepted.ts";
-import type { Worklist } from "../paths/cases/agenda.ts";
 import type { FoundViolation } from "../paths/cases/case.ts";
 import { obstacleIn } from "../paths/cases/case-solver.ts";
+import type { Worklist } from "../paths/cases/worklist.ts";
 import { pathOf } from "../paths/confirm/real-model.ts";
 import { PathsStopped } from "../paths/obstacles.ts";
 import { withoutOutages } from "../paths/outages.ts";
@@ -50,11 +50,11 @@ export class BoundedPaths {
     const { engine, options } = this.#context;
     if (!engine.model.hasUnlimitedBound || whyNoPaths(engine.model, options.properties) !== null) return [];
     for (let limit = 1, workLeft = WORK; limit <= this.#limitMax; limit++) {
-      const agenda = liftedLimit.during(limit, () => this.#agendaAfter(workLeft));
-      if (agenda === null) break;
-      if (agenda.violations.length > 0) return [...agenda.violations];
-      workLeft -= agenda.work;
-      if (agenda.ending !== "complete") break;
+      const worklist = liftedLimit.during(limit, () => this.#agendaAfter(workLeft));
+      if (worklist === null) break;
+      if (worklist.violations.length > 0) return [...worklist.violations];
+      workLeft -= worklist.work;
+      if (worklist.ending !== "complete") break;
     }
     return [];
   }
@@ -74,10 +74,10 @@ export class BoundedPaths {
       const context = new WorkerContext(engine.model, setup, reporter);
       const search = new PathsSearch(context, board, () => this.#context.mustStop);
       search.run();
-      const { ending } = search.agenda;
+      const { ending } = search.worklist;
       return typeof ending === "object" && ending?.isOfSymmetry
         ? this.#withoutSymmetry(workMax)
-        : search.agenda;
+        : search.worklist;
     } catch (error) {
       if (error instanceof PathsStopped) return null;
       return obstacleIn(error, engine.model).isOfSymmetry ? this.#withoutSymmetry(workMax) : null;

@@ -1,4 +1,4 @@
-/** One worker's means to solve cases. A result depends only on its job, and not on the cases that the worker has solved before. */
+/** Solves cases for one worker. A result depends only on its job, and not on the cases that the worker has solved before. */
 
 import { cached } from "../../../base/maps.ts";
 import { dismissSpecError } from "../../../engine/evaluation/evaluate-spec.ts";
@@ -16,15 +16,15 @@ import type { Graph } from "../graph/graph.ts";
 import { IgnoreTests } from "../graph/ignored.ts";
 import type { LocalMessage } from "../local/calls.ts";
 import { Evaluator } from "../local/evaluator.ts";
-import { type Precision, NeedsRefinement } from "../local/fields.ts";
+import { NeedsRefinement, type Precision } from "../local/fields.ts";
 import { NotEquivariant, TooMuchWork, Unfit } from "../obstacles.ts";
 import { expectErasable, expectNoOutage, whyNotErasable } from "../outages.ts";
-import { type CaseQuery, questionsOf } from "../questions.ts";
+import { type CaseQuery, queriesOf } from "../queries.ts";
 import { DecomposedModel } from "../subject.ts";
 import { CaseSymmetry } from "../symmetry/cases.ts";
 import { COST, WorkMeter } from "../work.ts";
-import type { CaseResult, CaseJob, SolvedCase, UnsolvedCase } from "./case.ts";
-import { CaseCheck } from "./inquiry.ts";
+import type { CaseJob, CaseResult, SolvedCase, UnsolvedCase } from "./case.ts";
+import { CaseCheck } from "./case-check.ts";
 
 /** Each initial state has cases of its own. */
 const STARTS_MAX = 200;
@@ -34,9 +34,9 @@ const REAL_FILL_MAX = 0.4;
 
 export class CaseSolver {
   readonly subject: DecomposedModel;
-  readonly questions: readonly CaseQuery[];
+  readonly queries: readonly CaseQuery[];
   readonly firstWalks: FirstWalks;
-  /** The names of the questions that have evidence before the first case. */
+  /** The names of the queries that have evidence before the first case. */
   readonly shown: readonly string[];
   readonly #context: WorkerContext;
   readonly #mustStop: () => boolean;
@@ -59,13 +59,13 @@ export class CaseSolver {
     if (starts.length === 0) throw noInitialState(engine.model);
     if (starts.length > STARTS_MAX) throw new Unfit(`the spec has over ${STARTS_MAX} initial states`);
     for (const start of starts) expectNoOutage(engine, start);
-    this.questions = questionsOf(engine);
+    this.queries = queriesOf(engine);
     this.#real = new RealModel(context, []);
     if (this.#real.system.starts.length < starts.length)
       throw new Unfit("a constraint excludes an initial state");
     const work = new WorkMeter(Number.POSITIVE_INFINITY, mustStop);
-    this.firstWalks = firstWalks(this.#real, this.questions, () => work.poll());
-    const open = this.questions.filter(({ name }) => !this.firstWalks.shown.includes(name));
+    this.firstWalks = firstWalks(this.#real, this.queries, () => work.poll());
+    const open = this.queries.filter(({ name }) => !this.firstWalks.shown.includes(name));
     this.shown = [...this.firstWalks.shown, ...restartsAfterOutages(context, open)];
     this.subject = new DecomposedModel(evaluator, starts, this.firstWalks.samples);
   }
@@ -104,7 +104,7 @@ export class CaseSolver {
     const { keepGoing, audit } = this.#context.options;
     if (this.#real.system.engine.parts.fill > REAL_FILL_MAX)
       this.#real = new RealModel(this.#context, this.#real.known);
-    const means = {
+    const caseContext = {
       abstraction,
       ignoreTests: cached(
         this.#ignoreTests,
@@ -112,14 +112,14 @@ export class CaseSolver {
         () => new IgnoreTests(this.subject, abstraction.layout),
       ),
       symmetry: cached(this.#symmetries, start, () => new CaseSymmetry(this.subject, start)),
-      questions: this.questions.filter(({ name }) => !job.settled.includes(name)),
+      queries: this.queries.filter(({ name }) => !job.settled.includes(name)),
       realWith: (settled: readonly string[]) => this.#realWith(settled),
       keepGoing,
       isAudited: audit !== false,
     };
-    const inquiry = new CaseCheck(job, means, work);
-    const answers = inquiry.run();
-    const { vertices, facts } = inquiry.graph;
+    const caseCheck = new CaseCheck(job, caseContext, work);
+    const answers = caseCheck.run();
+    const { vertices, facts } = caseCheck.graph;
     return {
       ...answers,
       precisions: abstraction.precisions,
@@ -129,7 +129,7 @@ export class CaseSolver {
       ofActions: [...facts.ofActions],
       limitsOfActions: [...facts.limitsOfActions],
       idleActions: [...(this.#context.engine.model.outages?.erasure.value?.idleActions ?? [])],
-      messages: this.#newKindsOfMessage(inquiry.graph),
+      messages: this.#newKindsOfMessage(caseCheck.graph),
     };
   }
 
@@ -142,7 +142,7 @@ export class CaseSolver {
 
   #realWith(settled: readonly string[]): RealModel {
     const isEvidence = (name: string): boolean =>
-      this.questions.some((one) => one.name === name && one.role === "evidence");
+      this.queries.some((one) => one.name === name && one.role === "evidence");
     const known = settled.filter((name) => !isEvidence(name)).sort();
     if (known.join() !== this.#real.known.join()) this.#real = new RealModel(this.#context, known);
     return this.#real;

@@ -1,13 +1,13 @@
 /** A case and its result, as data that can cross threads. */
 import type { PortableTrace } from "../confirm/real-model.ts";
-import type { BudgetedStep } from "../graph/spends.ts";
+import type { BudgetedStep } from "../graph/budgeted-steps.ts";
 import type { Precision } from "../local/fields.ts";
 
-/** The behaviours from one initial state that make exactly these spends, in any order. */
+/** The behaviours from one initial state that make exactly these budgeted steps, in any order. */
 export interface BudgetCase {
   readonly start: number;
-  readonly spends: readonly BudgetedStep[];
-  /** A real walk that has made some or all of these spends; see witness.ts. */
+  readonly budgetedSteps: readonly BudgetedStep[];
+  /** A real walk that has made some or all of these budgeted steps; see witness.ts. */
   readonly route: PortableTrace;
 }
 
@@ -17,17 +17,17 @@ export interface CaseJob {
   readonly case: BudgetCase;
   /** By field. */
   readonly precisions: readonly Precision[];
-  /** The names of the questions that have a real trace. */
+  /** The names of the queries that have a real trace. */
   readonly settled: readonly string[];
   readonly isKnown: (key: string) => boolean;
   readonly workMax: number;
 }
 
-/** A case with one more spend. */
+/** A case with one more budgeted step. */
 export interface Child {
   readonly key: string;
-  readonly spend: BudgetedStep;
-  /** Null if no walk has made the spend. */
+  readonly budgeted: BudgetedStep;
+  /** Null if no walk has made the budgeted step. */
   readonly route: PortableTrace | null;
 }
 
@@ -40,7 +40,7 @@ export interface FoundViolation {
 /** A failure that has paths, but no real trace. */
 export interface UnconfirmedFailure {
   readonly name: string;
-  /** The indexes of the weak fields on which the paths rely. */
+  /** The indexes of the abstract fields on which the paths rely. */
   readonly fields: readonly number[];
 }
 
@@ -50,7 +50,7 @@ export interface SolvedCase {
   readonly route: PortableTrace;
   readonly violations: readonly FoundViolation[];
   readonly suspicion: UnconfirmedFailure | null;
-  /** The names of the questions for evidence that have a real trace, and of those that have only paths. */
+  /** The names of the queries for evidence that have a real trace, and of those that have only paths. */
   readonly shown: readonly string[];
   readonly unconfirmed: readonly string[];
   /** The precisions that the case has needed. */

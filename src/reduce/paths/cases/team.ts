@@ -1,11 +1,11 @@
 /** The loop of one worker: it claims a case, solves it, and publishes the result. All workers run the same loop. */
 import type { CaseBoard } from "../../../search/methods/case-board.ts";
 import { PathsStopped, Unfit } from "../obstacles.ts";
-import type { Worklist } from "./agenda.ts";
-import type { CaseResult, CaseJob } from "./case.ts";
+import type { CaseJob, CaseResult } from "./case.ts";
+import type { Worklist } from "./worklist.ts";
 
 export interface WorkerLoop {
-  readonly agenda: Worklist;
+  readonly worklist: Worklist;
   readonly board: CaseBoard;
   readonly solve: (job: CaseJob) => CaseResult;
   /** Whether a limit or an interrupt has asked the workers to stop. */
@@ -13,22 +13,22 @@ export interface WorkerLoop {
   readonly onProgress: () => void;
 }
 
-/** Returns when the agenda has an ending, or the search must stop. The agenda may have the results of earlier attempts. */
-export function workOnCases({ agenda, board, solve, mustStop, onProgress }: WorkerLoop): void {
-  const first = agenda.solved.length;
+/** Returns when the worklist has an ending, or the search must stop. The worklist may have the results of earlier attempts. */
+export function workOnCases({ worklist, board, solve, mustStop, onProgress }: WorkerLoop): void {
+  const first = worklist.solved.length;
   const readResults = (): void => {
-    while (agenda.ending === null) {
-      const text = board.read(agenda.solved.length - first);
+    while (worklist.ending === null) {
+      const text = board.read(worklist.solved.length - first);
       if (text === null) break;
-      agenda.add(JSON.parse(text) as CaseResult);
+      worklist.add(JSON.parse(text) as CaseResult);
     }
     onProgress();
   };
   const nextJob = (claim: number): CaseJob | null => {
-    for (readResults(); agenda.ending === null && !mustStop() && !board.isClosed; readResults()) {
-      const job = agenda.jobAt(first + claim);
+    for (readResults(); worklist.ending === null && !mustStop() && !board.isClosed; readResults()) {
+      const job = worklist.jobAt(first + claim);
       if (job !== null) return job;
-      board.waitFor(agenda.solved.length - first);
+      board.waitFor(worklist.solved.length - first);
     }
     return null;
   };

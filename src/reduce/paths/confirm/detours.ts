@@ -6,7 +6,7 @@ import type { Ids } from "../../../walks/model-steps.ts";
 import type { WalkStep, WalkTrace } from "../../../walks/system.ts";
 import type { Paths } from "../formula/models.ts";
 import type { Graph } from "../graph/graph.ts";
-import type { CaseQuery } from "../questions.ts";
+import type { CaseQuery } from "../queries.ts";
 import { COST, type WorkMeter } from "../work.ts";
 import { RankedQueue } from "./ranked-queue.ts";
 import type { RealModel } from "./real-model.ts";
@@ -33,8 +33,8 @@ export class Detours {
     this.#work = work;
   }
 
-  /** Returns a path that ends with any failure, or with evidence for the question; null if it finds none. */
-  search(start: number, question: CaseQuery): WalkTrace<Ids> | null {
+  /** Returns a path that ends with any failure, or with evidence for the query; null if it finds none. */
+  search(start: number, query: CaseQuery): WalkTrace<Ids> | null {
     const { system } = this.#real;
     const queue = new RankedQueue<State>();
     queue.push({ ids: system.starts[start], positions: this.#paths.map(() => 0), last: null }, 0);
@@ -45,7 +45,7 @@ export class Detours {
         if (typeof checked === "object") return { start, steps: stepsTo(next), failure: checked.failure };
         const positions = step.threw ? null : this.#positionsAfter(from, step.to);
         if (positions === null || !this.#isNew(step.to)) continue;
-        if (this.#real.isEvidence(question, step.to, checked))
+        if (this.#real.isEvidence(query, step.to, checked))
           return { start, steps: stepsTo(next), failure: null };
         const rank = positions.reduce((sum, position) => sum + position);
         if (checked === "inside") queue.push({ ...next, positions }, rank);
@@ -73,8 +73,8 @@ export class Detours {
     let after = positions;
     for (const { index, slots } of abstraction.layout.nodes.all) {
       if (slots.every((slot) => ids[slot] === to[slot])) continue;
-      const core = abstraction.coreOf(index, this.#real.rowIn(abstraction, to, index));
-      const position = this.#paths[index].findIndex((vertex) => vertex.core === core);
+      const projection = abstraction.projectionOf(index, this.#real.rowIn(abstraction, to, index));
+      const position = this.#paths[index].findIndex((vertex) => vertex.projection === projection);
       if (position < 0) return null;
       after = after.with(index, position);
     }

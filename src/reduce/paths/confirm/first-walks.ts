@@ -4,7 +4,7 @@
  */
 import { Random } from "../../../walks/random.ts";
 import type { Samples } from "../local/fields.ts";
-import type { CaseQuery } from "../questions.ts";
+import type { CaseQuery } from "../queries.ts";
 import { randomStep } from "./random-step.ts";
 import type { RealModel } from "./real-model.ts";
 
@@ -12,23 +12,23 @@ const WALKS = { count: 8, steps: 80, seed: 1 };
 
 export interface FirstWalks {
   readonly samples: Samples;
-  /** The names of the questions that have evidence. */
+  /** The names of the queries that have evidence. */
   readonly shown: readonly string[];
   /** By action: whether it has returned a changed state. */
   readonly hasWritten: readonly boolean[];
 }
 
 /** `real` must be new, so that it knows only the values of these walks. */
-export function firstWalks(real: RealModel, questions: readonly CaseQuery[], poll: () => void): FirstWalks {
+export function firstWalks(real: RealModel, queries: readonly CaseQuery[], poll: () => void): FirstWalks {
   const { system } = real;
-  const evidence = questions.filter(({ role }) => role === "evidence");
+  const evidence = queries.filter(({ role }) => role === "evidence");
   let open = evidence;
   for (let walk = 0; walk < WALKS.count; walk++) {
     const random = new Random(WALKS.seed, walk);
     let state = system.starts[walk % system.starts.length];
     for (let length = 0; length < WALKS.steps; length++) {
       poll();
-      open = open.filter((question) => !real.shows(question, state));
+      open = open.filter((query) => !real.shows(query, state));
       const step = randomStep(system, state, random, () => true);
       if (step === null || system.check(state, step) !== "inside") break;
       state = step.to;
@@ -39,6 +39,6 @@ export function firstWalks(real: RealModel, questions: readonly CaseQuery[], pol
   return {
     samples: ({ ordinal }) => values[ordinal],
     hasWritten: model.actions.map((action) => transitions.refused.everWrote(action)),
-    shown: evidence.filter((question) => !open.includes(question)).map(({ name }) => name),
+    shown: evidence.filter((query) => !open.includes(query)).map(({ name }) => name),
   };
 }

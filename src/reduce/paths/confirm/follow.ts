@@ -1,6 +1,6 @@
 /**
  * Lemma 9: searches all behaviours in which each node visits only the vertices of a model's paths. It has real values in all
- * places, takes whole steps, and obeys the constraints. Messages stay in flight, also on a FIFO network.
+ * columns, takes whole steps, and obeys the constraints. Messages stay in flight, also on a FIFO network.
  *
  * This search is part of the proof: if it ends without an answer, the paths are excluded. So its key has the whole state, and
  * it drops a state only for an equal one with more messages.
@@ -8,11 +8,11 @@
 import { cached } from "../../../base/maps.ts";
 import type { Paths } from "../formula/models.ts";
 import type { Graph, Vertex } from "../graph/graph.ts";
-import { type LocalCall, type LocalMessage, NO_BUDGET, type LocalOutcome } from "../local/calls.ts";
+import { type LocalCall, type LocalMessage, type LocalOutcome, NO_BUDGET } from "../local/calls.ts";
 import { BUDGETS, type Column } from "../local/layout.ts";
 import { type NodeRow, RowTable } from "../local/rows.ts";
 import { resultOf, type ValueAt } from "../local/tree.ts";
-import type { CaseQuery } from "../questions.ts";
+import type { CaseQuery } from "../queries.ts";
 import { COST, type WorkMeter } from "../work.ts";
 import { RankedQueue } from "./ranked-queue.ts";
 
@@ -40,7 +40,7 @@ export interface FollowedStep {
   readonly before: FollowedStep | null;
 }
 
-/** A behaviour that answers the question. It may need a message more often than it is sent, or out of order. */
+/** A behaviour that answers the query. It may need a message more often than it is sent, or out of order. */
 export interface ReplayedBehaviour {
   readonly last: FollowedStep | null;
   /** The nodes on which the answer depends. They may include BUDGETS. */
@@ -61,7 +61,7 @@ interface Successor extends Data {
 export class PathsReplay {
   readonly #graph: Graph;
   readonly #paths: Paths["vertices"];
-  readonly #question: CaseQuery;
+  readonly #query: CaseQuery;
   readonly #work: WorkMeter;
   readonly #rows = new RowTable();
   readonly #queue = new RankedQueue<State>();
@@ -69,10 +69,10 @@ export class PathsReplay {
   readonly #seen = new Map<string, bigint[]>();
   readonly #bits = new Map<LocalMessage, bigint>();
 
-  constructor(graph: Graph, { vertices }: Pick<Paths, "vertices">, question: CaseQuery, work: WorkMeter) {
+  constructor(graph: Graph, { vertices }: Pick<Paths, "vertices">, query: CaseQuery, work: WorkMeter) {
     this.#graph = graph;
     this.#paths = vertices;
-    this.#question = question;
+    this.#query = query;
     this.#work = work;
   }
 
@@ -92,11 +92,11 @@ export class PathsReplay {
   }
 
   #firstState(): State {
-    const { abstraction, start, spends, nodes, initialMessages } = this.#graph;
+    const { abstraction, start, budgetedSteps, nodes, initialMessages } = this.#graph;
     const mail = [...initialMessages];
     return {
       rows: abstraction.rowsIn(start).map((row, node) => this.#rows.intern(node, row)),
-      amounts: spends.amounts,
+      amounts: budgetedSteps.amounts,
       vertices: nodes.map(({ vertices: [root] }) => root),
       mail,
       mask: this.#maskOf(mail),
@@ -183,15 +183,20 @@ export class PathsReplay {
   }
 
   #target(from: Vertex, { patch, label }: LocalOutcome): Vertex | undefined {
-    const { abstraction, spends } = this.#graph;
-    const core = abstraction.cores.after(from.core, patch);
+    const { abstraction, budgetedSteps } = this.#graph;
+    const projection = abstraction.projections.after(from.projection, patch);
     let { spent } = from;
     if (label.budget !== NO_BUDGET) {
-      const index = spends.next(abstraction.spends.of(from.core, core, label.budget, label.amount), spent);
+      const index = budgetedSteps.next(
+        abstraction.budgetedSteps.of(from.projection, projection, label.budget, label.amount),
+        spent,
+      );
       if (index < 0) return undefined;
       spent |= 1 << index;
     }
-    return this.#paths[from.node].find((vertex) => vertex.core === core && vertex.spent === spent);
+    return this.#paths[from.node].find(
+      (vertex) => vertex.projection === projection && vertex.spent === spent,
+    );
   }
 
   #isInside(state: Data): boolean {
@@ -204,32 +209,30 @@ export class PathsReplay {
   }
 
   #answerIn(state: State): ReplayedBehaviour | null {
-    const question = this.#question;
-    if (question.about !== "state") return null;
-    for (const instance of question.check.instances) {
-      const test = this.#graph.abstraction.answers.of(question.check, instance);
+    const query = this.#query;
+    if (query.about !== "state") return null;
+    for (const instance of query.check.instances) {
+      const test = this.#graph.abstraction.answers.of(query.check, instance);
       const nodes: number[] = [];
       const { value } = resultOf(test, valuesOf(state), ({ node }) => nodes.push(node));
-      if (question.answers.includes(value)) return { last: state.last, nodes, message: null };
+      if (query.answers.includes(value)) return { last: state.last, nodes, message: null };
     }
     return null;
   }
 
   #failsOn(before: Data, after: Successor): boolean {
-    const question = this.#question;
-    if (question.about !== "step") return false;
+    const query = this.#query;
+    if (query.about !== "step") return false;
     const { answers, subject } = this.#graph.abstraction;
-    const { check } = question;
+    const { check } = query;
     if ((after.outcome.label.exempt & (1 << subject.stepChecks.indexOf(check))) !== 0) return false;
-    const valueAt = (place: Column): number => valuesOf(place.isAfter ? after : before)(place);
+    const valueAt = (column: Column): number => valuesOf(column.isAfter ? after : before)(column);
     return check.instances.some((instance) => resultOf(answers.of(check, instance), valueAt).value !== true);
   }
 
   #isAskedFor({ action }: LocalCall, { threw }: LocalOutcome): boolean {
-    const question = this.#question;
-    return (
-      question.about === (threw ? "error" : "enabled") && "action" in question && question.action === action
-    );
+    const query = this.#query;
+    return query.about === (threw ? "error" : "enabled") && "action" in query && query.action === action;
   }
 }
 

@@ -1,4 +1,7 @@
-/** The queue of a search that knows how far each state has come. It takes in turn a state of the highest rank, and one of each rank. */
+/**
+ * The queue of a search that knows how far each state has come. It takes in turn a state of the highest rank, and one of each
+ * rank.
+ */
 export class RankedQueue<State> {
   readonly #ranks: { readonly states: State[]; next: number }[] = [];
   #turn = 0;

@@ -12,7 +12,7 @@ import { ABSENT, PairMap } from "../../sets/tables.ts";
 import { goalsOf, systemFor } from "../../sets/traces.ts";
 import type { Abstraction } from "../abstraction.ts";
 import type { LocalMessage } from "../local/calls.ts";
-import type { CaseQuery } from "../questions.ts";
+import type { CaseQuery } from "../queries.ts";
 
 /** The steps of a path from its initial state, in a form that means the same in every worker. */
 export type PortableTrace = readonly (readonly [instance: number, messageHash: number, outcome: number])[];
@@ -103,23 +103,23 @@ export class RealModel {
   }
 
   /** The other searches evaluate goals outside the constraints too, but no actions. */
-  isEvidence(question: CaseQuery, state: Ids, place: Checked): boolean {
-    const counts = place === "inside" || question.about === "state";
-    return question.role === "evidence" && counts && this.shows(question, state);
+  isEvidence(query: CaseQuery, state: Ids, checked: Checked): boolean {
+    const counts = checked === "inside" || query.about === "state";
+    return query.role === "evidence" && counts && this.shows(query, state);
   }
 
-  /** Whether a state answers a question with yes. */
-  shows(question: CaseQuery, state: Ids): boolean {
+  /** Whether a state answers a query with yes. */
+  shows(query: CaseQuery, state: Ids): boolean {
     const { system } = this;
     const { checks } = system.engine;
     system.makeRoom();
-    if ("check" in question) return checks.some(checks.all[question.check.ordinal], state) === true;
+    if ("check" in query) return checks.some(checks.all[query.check.ordinal], state) === true;
     const isPossible = ({ instance, message }: Choice): boolean =>
       system.evaluations
         .of(state, instance, message)
         .outcomes.some((one) => system.apply(state, one, this.#scratch));
     return system.instances.some(
-      (instance) => instance.kind === question.action && system.choicesOf(state, instance).some(isPossible),
+      (instance) => instance.kind === query.action && system.choicesOf(state, instance).some(isPossible),
     );
   }
 }

@@ -8,9 +8,9 @@ import type { WalkStep, WalkTrace } from "../../../walks/system.ts";
 import type { Graph } from "../graph/graph.ts";
 import { type LocalMessage, NO_BUDGET } from "../local/calls.ts";
 import { BUDGETS } from "../local/layout.ts";
-import type { CaseQuery } from "../questions.ts";
+import type { CaseQuery } from "../queries.ts";
 import { COST, type WorkMeter } from "../work.ts";
-import { type ReplayedBehaviour, nodesReadBy } from "./follow.ts";
+import { nodesReadBy, type ReplayedBehaviour } from "./follow.ts";
 import { RankedQueue } from "./ranked-queue.ts";
 import type { RealModel } from "./real-model.ts";
 
@@ -75,8 +75,8 @@ export class RealTrace {
     this.#work = work;
   }
 
-  /** Returns a path that ends with any failure, or with evidence for the question; null if it finds none. */
-  search(start: number, question: CaseQuery): WalkTrace<Ids> | null {
+  /** Returns a path that ends with any failure, or with evidence for the query; null if it finds none. */
+  search(start: number, query: CaseQuery): WalkTrace<Ids> | null {
     const { system } = this.#real;
     const pathTo = (state: State, failure: string | null): WalkTrace<Ids> => ({
       start,
@@ -87,7 +87,7 @@ export class RealTrace {
     if (system.startFailures[start] !== null) return pathTo(first, system.startFailures[start]);
     const isDone = ({ done }: State): boolean =>
       done.every((count, node) => count === this.#script.rows[node].length);
-    if (isDone(first) && this.#real.isEvidence(question, first.ids, "inside")) return pathTo(first, null);
+    if (isDone(first) && this.#real.isEvidence(query, first.ids, "inside")) return pathTo(first, null);
     this.#queue.push(first, 0);
     for (
       let from = this.#queue.pop();
@@ -97,7 +97,7 @@ export class RealTrace {
       for (const next of this.#successors(from)) {
         const checked = system.check(from.ids, next.last!.step);
         if (typeof checked === "object") return pathTo(next, checked.failure);
-        if (isDone(next) && this.#real.isEvidence(question, next.ids, checked)) return pathTo(next, null);
+        if (isDone(next) && this.#real.isEvidence(query, next.ids, checked)) return pathTo(next, null);
         if (checked === "inside")
           this.#queue.push(
             next,

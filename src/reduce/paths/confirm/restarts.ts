@@ -5,13 +5,13 @@
 import type { WorkerContext } from "../../../search/context.ts";
 import { isRestart } from "../../../spec/faults/kinds.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
-import type { CaseQuery } from "../questions.ts";
+import type { CaseQuery } from "../queries.ts";
 import { RealModel } from "./real-model.ts";
 
-/** Returns the names of those questions for a step of a restart that a real outage of the first initial state answers. */
-export function restartsAfterOutages(context: WorkerContext, questions: readonly CaseQuery[]): string[] {
+/** Returns the names of those queries for a step of a restart that a real outage of the first initial state answers. */
+export function restartsAfterOutages(context: WorkerContext, queries: readonly CaseQuery[]): string[] {
   const { outages, actions } = context.engine.model;
-  const restarts = questions.filter(
+  const restarts = queries.filter(
     (one) =>
       one.about === "enabled" && actions[one.action].isStandardFault && isRestart(actions[one.action].fault),
   );

@@ -7,24 +7,24 @@
  */
 import { addTo, cached } from "../../../base/maps.ts";
 import { ABSENT, PairMap } from "../../sets/tables.ts";
-import type { Edge, Graph, GraphMove, CandidateStep, Vertex } from "../graph/graph.ts";
+import type { CandidateStep, Edge, Graph, GraphMove, Vertex } from "../graph/graph.ts";
 import type { EdgeLabel, LocalMessage } from "../local/calls.ts";
 import type { Literal } from "../sat/cnf.ts";
 import { Circuit, FALSE, GATE, TRUE } from "./circuit.ts";
 
 const UNKNOWN = -1;
 
-/** At some time, a node is at the vertex, and the weak place has the value. */
+/** At some time, a node is at the vertex, and the abstract column has the value. */
 export interface Fact {
   readonly vertex: Vertex;
-  readonly weakIndex: number;
+  readonly abstractIndex: number;
   readonly value: number;
 }
 
 export class CaseFormula {
   readonly graph: Graph;
   readonly circuit = new Circuit();
-  /** By vertex: the node comes there; it ends there, having made its spends. */
+  /** By vertex: the node comes there; it ends there, having made its budgeted steps. */
   readonly visited: Literal[] = [];
   readonly isLast: Literal[] = [];
   /** By move: the node takes it. */
@@ -33,19 +33,19 @@ export class CaseFormula {
   readonly facts = new Map<Literal, Fact>();
   /** By message: its gate, or UNKNOWN if no step has needed it. */
   readonly #messageGates: Int32Array;
-  /** By vertex and weak place, and by value. */
+  /** By vertex and abstract column, and by value. */
   readonly #factGates = new PairMap();
   /** By edge: the gates of its messages and of its reads, or UNKNOWN. */
   readonly #received: Int32Array;
   readonly #read: Int32Array;
   readonly #cellGates = new Map<EdgeLabel, Literal>();
   readonly #updateGates = new Map<LocalMessage, Literal>();
-  /** By vertex: the edges to it that write weak places. */
+  /** By vertex: the edges to it that write abstract columns. */
   readonly #writers: Edge[][];
   /** The gates that are open, but not yet defined. */
   readonly #openMessages: LocalMessage[] = [];
   readonly #openFacts: Literal[] = [];
-  readonly #weakCountMax: number;
+  readonly #abstractCountMax: number;
 
   constructor(graph: Graph) {
     const { circuit } = this;
@@ -54,16 +54,17 @@ export class CaseFormula {
     this.#messageGates = new Int32Array(senders.length).fill(UNKNOWN);
     this.#received = new Int32Array(edges.length).fill(UNKNOWN);
     this.#read = new Int32Array(edges.length).fill(UNKNOWN);
-    this.#weakCountMax = Math.max(...nodes.map(({ vertices: [root] }) => root.weak.length));
+    this.#abstractCountMax = Math.max(...nodes.map(({ vertices: [root] }) => root.valueSets.length));
     this.#writers = vertices.map(() => []);
-    for (const edge of edges) if (edge.label.weakWrites.length > 0) this.#writers[edge.move.to.id].push(edge);
+    for (const edge of edges)
+      if (edge.label.abstractWrites.length > 0) this.#writers[edge.move.to.id].push(edge);
     for (const vertex of vertices) {
       const visited = this.isRoot(vertex) ? TRUE : circuit.open();
       this.visited.push(visited);
       this.isLast.push(vertex.spent === nodes[vertex.node].own ? circuit.choice([visited]) : FALSE);
     }
     for (const _ of moves) this.taken.push(circuit.open());
-    const isSpent = graph.spends.all.map((_, index) =>
+    const isSpent = graph.budgetedSteps.all.map((_, index) =>
       circuit.or(moves.filter((move) => bitOf(move) === 1 << index).map(({ id }) => this.taken[id])),
     );
     for (const vertex of vertices) this.#defineVisit(vertex);
@@ -84,7 +85,7 @@ export class CaseFormula {
     const taken = this.taken[move.id];
     const inputs = [this.visited[move.from.id], this.#someWayOf(move)];
     if (bitOf(move) !== 0) {
-      const earlier = this.graph.spends.earlier[31 - Math.clz32(bitOf(move))];
+      const earlier = this.graph.budgetedSteps.earlier[31 - Math.clz32(bitOf(move))];
       inputs.push(...isSpent.filter((_, index) => (earlier & (1 << index)) !== 0));
     }
     circuit.define(taken, GATE.choice, [...new Set(inputs)]);
@@ -129,14 +130,14 @@ export class CaseFormula {
 
   /** One of these edges is taken. */
   someEdge(edges: readonly Edge[]): Literal {
-    // A weak read implies the visit.
+    // An abstract read implies the visit.
     return this.#someEdge(edges, ({ move, label }) =>
-      move.from === move.to && label.weakReads.length > 0 ? TRUE : this.#isOn(move),
+      move.from === move.to && label.abstractReads.length > 0 ? TRUE : this.#isOn(move),
     );
   }
 
   /** One of these steps is enabled at the end of the paths. */
-  someOffer(offers: readonly CandidateStep[]): Literal {
+  someEnabled(offers: readonly CandidateStep[]): Literal {
     const conditionsOf = ({ from, label, messages }: CandidateStep): Conditions => [
       this.#anyMessage(messages),
       this.isLast[from.id],
@@ -180,19 +181,19 @@ export class CaseFormula {
 
   #reads(vertex: Vertex, label: EdgeLabel): Literal {
     if (!hasReads(label)) return TRUE;
-    const { weakReads, cellReads } = label;
+    const { abstractReads, cellReads } = label;
     const gates =
       cellReads.length === 0 ? [] : [cached(this.#cellGates, label, () => this.#cellsHave(label))];
-    for (let at = 0; at < weakReads.length; at += 2)
-      gates.push(this.#fact(vertex, weakReads[at], weakReads[at + 1]));
+    for (let at = 0; at < abstractReads.length; at += 2)
+      gates.push(this.#fact(vertex, abstractReads[at], abstractReads[at + 1]));
     return this.circuit.and(gates);
   }
 
   /** Lemma 15: at some time, the shared cells have the values that a step reads. */
   #cellsHave({ cellReads }: EdgeLabel): Literal {
     const { abstraction, nodes } = this.graph;
-    const fitting = nodes[abstraction.layout.nodes.cells.index].vertices.filter(({ core }) =>
-      cellReads.every((word, at) => at % 2 === 1 || core.values[word] === cellReads[at + 1]),
+    const fitting = nodes[abstraction.layout.nodes.cells.index].vertices.filter(({ projection }) =>
+      cellReads.every((word, at) => at % 2 === 1 || projection.values[word] === cellReads[at + 1]),
     );
     return this.circuit.or(fitting.map(({ id }) => this.visited[id]));
   }
@@ -206,19 +207,23 @@ export class CaseFormula {
     return this.#messageGates[message.id];
   }
 
-  #fact(vertex: Vertex, weakIndex: number, value: number): Literal {
-    if (vertex.weak[weakIndex].values.length === 1) return this.visited[vertex.id];
-    const known = this.gateOfFact({ vertex, weakIndex, value });
+  #fact(vertex: Vertex, abstractIndex: number, value: number): Literal {
+    if (vertex.valueSets[abstractIndex].values.length === 1) return this.visited[vertex.id];
+    const known = this.gateOfFact({ vertex, abstractIndex, value });
     if (known !== undefined) return known;
-    const gate = this.#factGates.set(vertex.id * this.#weakCountMax + weakIndex, value, this.circuit.open());
-    this.facts.set(gate, { vertex, weakIndex, value });
+    const gate = this.#factGates.set(
+      vertex.id * this.#abstractCountMax + abstractIndex,
+      value,
+      this.circuit.open(),
+    );
+    this.facts.set(gate, { vertex, abstractIndex, value });
     this.#openFacts.push(gate);
     return gate;
   }
 
   /** These return undefined if the formula does not mention the event. */
-  gateOfFact({ vertex, weakIndex, value }: Fact): Literal | undefined {
-    const gate = this.#factGates.get(vertex.id * this.#weakCountMax + weakIndex, value);
+  gateOfFact({ vertex, abstractIndex, value }: Fact): Literal | undefined {
+    const gate = this.#factGates.get(vertex.id * this.#abstractCountMax + abstractIndex, value);
     return gate === ABSENT ? undefined : gate;
   }
 
@@ -251,14 +256,16 @@ export class CaseFormula {
 
   #defineFact(gate: Literal): void {
     const { circuit } = this;
-    const { vertex, weakIndex, value } = this.facts.get(gate)!;
+    const { vertex, abstractIndex, value } = this.facts.get(gate)!;
     const ways: Literal[] = [];
     for (const { id, from, keeps } of vertex.entries)
-      if (keeps[weakIndex] && from.weak[weakIndex].values.includes(value))
-        ways.push(circuit.and([this.taken[id], this.#fact(from, weakIndex, value)]));
-    ways.push(this.someEdge(this.#writers[vertex.id].filter(({ label }) => writes(label, weakIndex, value))));
+      if (keeps[abstractIndex] && from.valueSets[abstractIndex].values.includes(value))
+        ways.push(circuit.and([this.taken[id], this.#fact(from, abstractIndex, value)]));
+    ways.push(
+      this.someEdge(this.#writers[vertex.id].filter(({ label }) => writes(label, abstractIndex, value))),
+    );
     // The first value at a root is the initial one.
-    if (this.isRoot(vertex) && vertex.weak[weakIndex].values[0] === value) ways.push(TRUE);
+    if (this.isRoot(vertex) && vertex.valueSets[abstractIndex].values[0] === value) ways.push(TRUE);
     const hasValue = circuit.or(ways);
     circuit.define(gate, GATE.and, [
       ...new Set([this.visited[vertex.id], hasValue === gate ? FALSE : hasValue]),
@@ -272,18 +279,18 @@ function newMap(): Map<Literal, Literal[]> {
   return new Map();
 }
 
-/** Returns the bit of the spend that a move makes, or 0. */
+/** Returns the bit of the budgeted step that a move makes, or 0. */
 function bitOf({ from, to }: GraphMove): number {
   return from.spent ^ to.spent;
 }
 
-function hasReads({ weakReads, cellReads }: EdgeLabel): boolean {
-  return weakReads.length + cellReads.length > 0;
+function hasReads({ abstractReads, cellReads }: EdgeLabel): boolean {
+  return abstractReads.length + cellReads.length > 0;
 }
 
-function writes({ weakWrites }: EdgeLabel, weakIndex: number, value: number): boolean {
-  for (let at = 0; at < weakWrites.length; at += 2)
-    if (weakWrites[at] === weakIndex) return weakWrites[at + 1] === value;
+function writes({ abstractWrites }: EdgeLabel, abstractIndex: number, value: number): boolean {
+  for (let at = 0; at < abstractWrites.length; at += 2)
+    if (abstractWrites[at] === abstractIndex) return abstractWrites[at + 1] === value;
   return false;
 }
 

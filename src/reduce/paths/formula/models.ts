@@ -7,9 +7,9 @@ import { type Cnf, type Literal, not } from "../sat/cnf.ts";
 import { type ProofListener, SatSolver } from "../sat/solver.ts";
 import { gateImages } from "../symmetry/gate-images.ts";
 import type { WorkMeter } from "../work.ts";
-import { clausesAgainstCircle } from "./circles.ts";
 import { FALSE, isSupported } from "./circuit.ts";
 import type { CaseFormula } from "./formula.ts";
+import { loopFormulas } from "./loop-formulas.ts";
 import { OnePath } from "./one-path.ts";
 
 /** Set by the tests that verify the solver's refutations. It is called for each formula. */
@@ -18,7 +18,7 @@ export const proofListeners = new Scoped<((cnf: Cnf) => ProofListener) | null>(n
 /** These conflicts take about as long as finding the images of all gates for five nodes. Tests lower the number. */
 export const conflictsWithoutSymmetry = new Scoped(1500);
 
-/** One path for each node. It is only a suspicion: its steps may have no order, or need weak values that never meet. */
+/** One path for each node. It is only a suspicion: its steps may have no order, or need abstract values that never meet. */
 export interface Paths {
   /** By node: the visited vertices, in the order of their components. */
   readonly vertices: readonly (readonly Vertex[])[];
@@ -36,7 +36,7 @@ export class Models {
   /** The gates of all moves and last vertices. */
   readonly #choices: readonly Literal[];
 
-  /** The caller must add no further gate to the formula. `stabilizers` returns renamings that fix each spend of the case. */
+  /** The caller must add no further gate to the formula. `stabilizers` returns renamings that fix each budgeted step of the case. */
   constructor(formula: CaseFormula, stabilizers: () => readonly Renaming[], work: WorkMeter) {
     const { cnf } = formula.circuit;
     this.formula = formula;
@@ -78,8 +78,7 @@ export class Models {
       const unsupported = [goal, ...choices].find((gate) => !isSupported(support, gate));
       if (unsupported === undefined) return { vertices: this.#visited(), choices, support };
       this.#work.add(circuit.inputs.length / 2);
-      for (const clause of clausesAgainstCircle(circuit, solver, support, unsupported))
-        solver.addClause(clause);
+      for (const clause of loopFormulas(circuit, solver, support, unsupported)) solver.addClause(clause);
     }
     return null;
   }
@@ -95,28 +94,30 @@ export class Models {
   }
 
   /**
-   * Lemma 9: demands that the next model of a question differs from these paths. A behaviour that breaks the clause visits
+   * Lemma 9: demands that the next model of a query differs from these paths. A behaviour that breaks the clause visits
    * only their vertices. So the clause keeps the proof valid only if follow.ts has found no such behaviour.
-   * `question` must be a gate that no other gate uses.
+   * `query` must be a gate that no other gate uses.
    */
-  exclude(question: Literal, { choices, support }: Paths): void {
+  exclude(query: Literal, { choices, support }: Paths): void {
     const { visited } = this.formula;
     const detours = this.onePath.inCycles
       .map(({ id }) => visited[id])
       .filter((gate) => !isSupported(support, gate));
-    this.#solver.addClause([not(question), ...choices.map(not), ...detours]);
+    this.#solver.addClause([not(query), ...choices.map(not), ...detours]);
     this.#solver.forgetPhases();
   }
 
-  /** Returns the weak fields on whose values the paths rely. */
-  weakFieldsUnder(goal: Literal, { choices, support }: Paths): Field[] {
+  /** Returns the abstract fields on whose values the paths rely. */
+  abstractFieldsUnder(goal: Literal, { choices, support }: Paths): Field[] {
     const { circuit, facts, graph } = this.formula;
     const used = new Set([goal, ...choices]);
     for (const gate of used)
       for (const input of circuit.isOr(gate) ? [support[gate >> 1]] : circuit.inputsOf(gate)) used.add(input);
-    const { weakPlaces } = graph.abstraction.layout;
+    const { abstractColumns } = graph.abstraction.layout;
     const read = [...used].flatMap((gate) => facts.get(gate) ?? []);
-    return [...new Set(read.map(({ vertex, weakIndex }) => weakPlaces[vertex.node][weakIndex].field!))];
+    return [
+      ...new Set(read.map(({ vertex, abstractIndex }) => abstractColumns[vertex.node][abstractIndex].field!)),
+    ];
   }
 
   /** Whether the gates with this support satisfy every clause, also the added and the learned ones. */

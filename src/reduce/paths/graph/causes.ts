@@ -1,6 +1,6 @@
 /**
- * Lemma 4: the *causes* of a vertex or a message are spends that have happened whenever a node is there, or the message is
- * sent. So a node cannot receive a message whose causes include a spend that the node has yet to make. Such a delivery
+ * Lemma 4: the *causes* of a vertex or a message are budgeted steps that have happened whenever a node is there, or the message is
+ * sent. So a node cannot receive a message whose causes include a budgeted step that the node has yet to make. Such a delivery
  * waits. Without this rule, the graphs would have many impossible vertices.
  *
  * The first way to a vertex or a message gives its causes. A later way may need fewer, so they are only right after `settle`.
@@ -62,7 +62,7 @@ export class Causes {
     const ofMessages = this.#ofMessages;
     let received = messages === null ? 0 : -1;
     if (messages !== null) for (const { id } of messages) received &= ofMessages[id];
-    const causes = from.causes | received | this.ofSpend(from.spent ^ to.spent);
+    const causes = from.causes | received | this.ofBudgeted(from.spent ^ to.spent);
     let lost = to.causes & ~causes;
     to.causes &= causes;
     for (const { id } of label.sends) {
@@ -72,8 +72,8 @@ export class Causes {
     return lost !== 0;
   }
 
-  /** Returns the causes that a step adds by making the spend with this bit, or none. */
-  ofSpend(bit: number): number {
-    return bit === 0 ? 0 : bit | this.#graph.spends.earlier[31 - Math.clz32(bit)];
+  /** Returns the causes that a step adds by making the budgeted step with this bit, or none. */
+  ofBudgeted(bit: number): number {
+    return bit === 0 ? 0 : bit | this.#graph.budgetedSteps.earlier[31 - Math.clz32(bit)];
   }
 }

@@ -6,7 +6,7 @@
 import { groups } from "../../../base/maps.ts";
 import type { PredicateValue } from "../local/answers.ts";
 import { BUDGETS, type Column } from "../local/layout.ts";
-import type { TreeBranch, MemoizedFunction } from "../local/tree.ts";
+import type { MemoizedFunction, TreeBranch } from "../local/tree.ts";
 import { COST, type WorkMeter } from "../work.ts";
 import type { Graph, Vertex } from "./graph.ts";
 
@@ -53,17 +53,21 @@ export class Constraints {
     return this.#mayHoldIn(test, test.root, sets);
   }
 
-  #mayHoldIn(test: MemoizedFunction<PredicateValue>, branch: TreeBranch<PredicateValue>, sets: readonly (readonly Vertex[])[]): boolean {
+  #mayHoldIn(
+    test: MemoizedFunction<PredicateValue>,
+    branch: TreeBranch<PredicateValue>,
+    sets: readonly (readonly Vertex[])[],
+  ): boolean {
     const valueAt = ({ node, offset }: Column): number =>
-      node === BUDGETS ? this.#graph.spends.rests[offset] : sets[node][0].core.values[offset];
+      node === BUDGETS ? this.#graph.budgetedSteps.rests[offset] : sets[node][0].projection.values[offset];
     if (branch.isUnknown) branch.grow(test.evaluate, valueAt);
     this.#work.add(COST.leaf);
     if (branch.leaf !== null) return branch.leaf.value !== false || --this.#combinationsLeft < 0;
     const { node, offset } = branch.read!;
     // A vertex does not say how much of a budget is left.
     if (node === BUDGETS) return true;
-    return groups(sets[node], ({ core }) => core.values[offset]).some((part) =>
-      this.#mayHoldIn(test, branch.child(part[0].core.values[offset]), sets.with(node, part)),
+    return groups(sets[node], ({ projection }) => projection.values[offset]).some((part) =>
+      this.#mayHoldIn(test, branch.child(part[0].projection.values[offset]), sets.with(node, part)),
     );
   }
 }

@@ -3,46 +3,46 @@
  * every worker builds the same formula, and finds the same trace.
  */
 import type { Abstraction } from "../abstraction.ts";
-import type { LocalCall, LocalCallResult, EdgeLabel, LocalMessage } from "../local/calls.ts";
+import type { EdgeLabel, LocalCall, LocalCallResult, LocalMessage } from "../local/calls.ts";
 import type { NodeRow } from "../local/rows.ts";
 import type { TreeBranch } from "../local/tree.ts";
-import type { BudgetedSteps, BudgetedStep } from "./spends.ts";
+import type { BudgetedStep, BudgetedSteps } from "./budgeted-steps.ts";
 
-/** A node's strong values, and the spends that it has made. */
+/** A node's concrete values, and the budgeted steps that it has made. */
 export class Vertex {
   /** The position among all vertices of the case. */
   readonly id: number;
   readonly node: number;
-  readonly core: NodeRow;
-  /** A mask of the case's spends. */
+  readonly projection: NodeRow;
+  /** A mask of the case's budgeted steps. */
   readonly spent: number;
-  /** By weak place. */
-  readonly weak: ValueSet[] = [];
+  /** By abstract column. */
+  readonly valueSets: ValueSet[] = [];
   /** The steps that stay at this vertex, and those that leave it or enter it. */
   readonly loop: GraphMove;
   readonly exits: GraphMove[] = [];
   readonly entries: GraphMove[] = [];
-  /** A mask of the spends that have happened whenever a node is here; see causes.ts. */
+  /** A mask of the budgeted steps that have happened whenever a node is here; see causes.ts. */
   causes: number;
   /** Whether a constraint excludes every state with this vertex, so that it has no steps. */
   isExcluded = false;
   /** How many of the node's calls the builder has tried here. */
   triedCount = 0;
 
-  constructor(id: number, core: NodeRow, spent: number, causes: number) {
+  constructor(id: number, projection: NodeRow, spent: number, causes: number) {
     this.id = id;
-    this.node = core.node;
-    this.core = core;
+    this.node = projection.node;
+    this.projection = projection;
     this.spent = spent;
     this.causes = causes;
     this.loop = new GraphMove(-1, this, this);
   }
 }
 
-/** The values that a weak place may have at a vertex. */
+/** The values that an abstract column may have at a vertex. */
 export class ValueSet {
   readonly values: number[] = [];
-  /** The evaluations that have read the place. They have seen the first `seenCount` values. */
+  /** The evaluations that have read the column. They have seen the first `seenCount` values. */
   readonly readers: WaitingEvaluation[] = [];
   seenCount = 0;
 }
@@ -63,7 +63,7 @@ export class GraphMove {
   readonly from: Vertex;
   readonly to: Vertex;
   readonly edges: Edge[] = [];
-  /** By weak place: whether some edge leaves it unchanged. */
+  /** By abstract column: whether some edge leaves it unchanged. */
   readonly keeps: boolean[] = [];
   keptCount = 0;
 
@@ -91,14 +91,14 @@ export interface Edge extends CandidateStep {
 export interface LocalStateGraph {
   /** The first one is where the node starts. */
   readonly vertices: Vertex[];
-  /** A mask of the spends that this node makes in the case. */
+  /** A mask of the budgeted steps that this node makes in the case. */
   readonly own: number;
 }
 
 export interface Graph {
   readonly abstraction: Abstraction;
   readonly start: Int32Array;
-  readonly spends: BudgetedSteps;
+  readonly budgetedSteps: BudgetedSteps;
   readonly nodes: readonly LocalStateGraph[];
   readonly vertices: Vertex[];
   readonly moves: GraphMove[];
@@ -108,8 +108,10 @@ export interface Graph {
   readonly senders: (Edge[] | undefined)[];
   /** All messages that may be in flight. */
   readonly messages: LocalMessage[];
-  /** The steps that may follow once the case's spends are made: further spends, errors, and those of watched actions. */
-  readonly furtherSpends: Map<BudgetedStep, CandidateStep[]>;
+  /**
+   * The steps that may follow once the case's budgeted steps are made: further budgeted steps, errors, and those of watched actions.
+   */
+  readonly furtherBudgeted: Map<BudgetedStep, CandidateStep[]>;
   readonly errors: Map<number, CandidateStep[]>;
   readonly watched: Map<number, CandidateStep[]>;
   readonly facts: GraphFacts;
@@ -126,8 +128,8 @@ export interface GraphFacts {
 
 export const ACTION_FACT = { ran: 1, hadOutcome: 2, wrote: 4 } as const;
 
-/** Returns the move from a vertex to this core and these spends, which may be its loop; undefined if there is none. */
-export function moveTo(from: Vertex, core: NodeRow, spent: number): GraphMove | undefined {
-  if (core === from.core && spent === from.spent) return from.loop;
-  return from.exits.find(({ to }) => to.core === core && to.spent === spent);
+/** Returns the move from a vertex to this projection and these budgeted steps, which may be its loop; undefined if there is none. */
+export function moveTo(from: Vertex, projection: NodeRow, spent: number): GraphMove | undefined {
+  if (projection === from.projection && spent === from.spent) return from.loop;
+  return from.exits.find(({ to }) => to.projection === projection && to.spent === spent);
 }

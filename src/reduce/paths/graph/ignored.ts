@@ -11,8 +11,14 @@ import type { FilteredLink } from "../../../engine/ignore/ignored.ts";
 import type { LocalMessage } from "../local/calls.ts";
 import { NeedsRefinement } from "../local/fields.ts";
 import { BUDGETS, type RowLayout } from "../local/layout.ts";
-import { placesOfReads } from "../local/reads.ts";
-import { TreeBranch, type LocalEvaluation, type MemoizedFunction, resultOf, type ValueAt } from "../local/tree.ts";
+import { columnsOfReads } from "../local/reads.ts";
+import {
+  type LocalEvaluation,
+  type MemoizedFunction,
+  resultOf,
+  TreeBranch,
+  type ValueAt,
+} from "../local/tree.ts";
 import { Unfit } from "../obstacles.ts";
 import type { DecomposedModel } from "../subject.ts";
 import { COST, type WorkMeter } from "../work.ts";
@@ -39,7 +45,9 @@ export class IgnoreTests {
       for (const test of this.#testsOf(message)) {
         const { vertices } = nodes[message.node];
         const ignoring = new Set(
-          vertices.filter(({ core }) => resultOf(test, ({ offset }) => core.values[offset]).isIgnored),
+          vertices.filter(
+            ({ projection }) => resultOf(test, ({ offset }) => projection.values[offset]).isIgnored,
+          ),
         );
         work.add(COST.leaf * vertices.length);
         for (const vertex of ignoring)
@@ -64,30 +72,34 @@ export class IgnoreTests {
     );
   }
 
-  #evaluate(link: FilteredLink, message: LocalMessage, valueAt: ValueAt): LocalEvaluation<{ isIgnored: boolean }> {
+  #evaluate(
+    link: FilteredLink,
+    message: LocalMessage,
+    valueAt: ValueAt,
+  ): LocalEvaluation<{ isIgnored: boolean }> {
     const layout = this.#layout;
     const { engine, evaluator, blankState } = this.#subject;
     const state = blankState.slice();
-    layout.writeStrong(state, layout.nodes.all[message.node], valueAt);
+    layout.writeConcrete(state, layout.nodes.all[message.node], valueAt);
     const recorder = new Recorder();
     recorder.notesUnused = false;
     const value = engine.parts.message(link.network.ordinal, message.part);
     const isIgnored = evaluator.during(() =>
       ignores(link.rules, value, link.receiver, engine.parts.observed(state), recorder),
     );
-    const reads = placesOfReads(layout, recorder.reads);
-    const weak = reads.find(({ weakIndex }) => weakIndex >= 0);
-    if (weak !== undefined) throw new NeedsRefinement(weak.field!, "strong");
+    const reads = columnsOfReads(layout, recorder.reads);
+    const abstracted = reads.find(({ abstractIndex }) => abstractIndex >= 0);
+    if (abstracted !== undefined) throw new NeedsRefinement(abstracted.field!, "concrete");
     return { reads, leaf: { isIgnored } };
   }
 }
 
-/** Tries only the first value of each weak place and of the cells. */
-function isConsumed({ calls }: LocalMessage, vertex: Vertex, { nodes, spends }: Graph): boolean {
-  const valueAt: ValueAt = ({ node, offset, weakIndex }) => {
-    if (node === BUDGETS) return spends.rests[offset];
-    const { core, weak } = node === vertex.node ? vertex : nodes[node].vertices[0];
-    return weakIndex < 0 ? core.values[offset] : weak[weakIndex].values[0];
+/** Tries only the first value of each abstract column and of the cells. */
+function isConsumed({ calls }: LocalMessage, vertex: Vertex, { nodes, budgetedSteps }: Graph): boolean {
+  const valueAt: ValueAt = ({ node, offset, abstractIndex }) => {
+    if (node === BUDGETS) return budgetedSteps.rests[offset];
+    const { projection, valueSets } = node === vertex.node ? vertex : nodes[node].vertices[0];
+    return abstractIndex < 0 ? projection.values[offset] : valueSets[abstractIndex].values[0];
   };
   return calls.some((call) => resultOf(call, valueAt).outcomes.length > 0);
 }

@@ -1,4 +1,4 @@
-/** Memoizes the answers of properties, premises and constraints. They may read only strong places and budgets. */
+/** Memoizes the answers of properties, premises and constraints. They may read only concrete columns and budgets. */
 
 import { cached } from "../../../base/maps.ts";
 import type { Check, CheckInstance } from "../../../engine/properties/check.ts";
@@ -8,8 +8,8 @@ import { type ColumnRenamings, sharedEvaluation } from "../symmetry/renamed.ts";
 import type { Auditing } from "./evaluator.ts";
 import { NeedsRefinement } from "./fields.ts";
 import { BUDGETS, type RowLayout } from "./layout.ts";
-import { placesOfReads } from "./reads.ts";
-import { TreeBranch, type LocalEvaluation, type MemoizedFunction, type ValueAt } from "./tree.ts";
+import { columnsOfReads } from "./reads.ts";
+import { type LocalEvaluation, type MemoizedFunction, TreeBranch, type ValueAt } from "./tree.ts";
 
 export interface PredicateValue {
   readonly value: boolean | "error";
@@ -55,16 +55,21 @@ export class PredicateTrees {
     };
   }
 
-  #evaluate(check: Check, instance: CheckInstance, valueAt: ValueAt, auditing: Auditing): LocalEvaluation<PredicateValue> {
+  #evaluate(
+    check: Check,
+    instance: CheckInstance,
+    valueAt: ValueAt,
+    auditing: Auditing,
+  ): LocalEvaluation<PredicateValue> {
     const before = this.#stateOf(valueAt);
     const after =
-      check.kind === "step" ? this.#stateOf((place) => valueAt(this.#layout.afterStep(place))) : before;
+      check.kind === "step" ? this.#stateOf((column) => valueAt(this.#layout.afterStep(column))) : before;
     const made = this.#subject.evaluator.ask(check, instance, { before, after }, auditing);
     const { answer } = made;
-    const reads = placesOfReads(this.#layout, made.reads, check.property?.location);
-    for (const place of reads) {
-      if (place.weakIndex >= 0) throw new NeedsRefinement(place.field!, "strong");
-      if (place.node === BUDGETS) this.#subject.expectExactBudget(place.offset);
+    const reads = columnsOfReads(this.#layout, made.reads, check.property?.location);
+    for (const column of reads) {
+      if (column.abstractIndex >= 0) throw new NeedsRefinement(column.field!, "concrete");
+      if (column.node === BUDGETS) this.#subject.expectExactBudget(column.offset);
     }
     return { reads, leaf: { value: typeof answer === "boolean" ? answer : "error" } };
   }
@@ -72,7 +77,7 @@ export class PredicateTrees {
   #stateOf(valueAt: ValueAt): Int32Array {
     const layout = this.#layout;
     const state = this.#subject.blankState.slice();
-    for (const node of layout.nodes.all) layout.writeStrong(state, node, valueAt);
+    for (const node of layout.nodes.all) layout.writeConcrete(state, node, valueAt);
     layout.writeAmounts(state, valueAt);
     return state;
   }

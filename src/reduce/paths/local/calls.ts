@@ -38,7 +38,7 @@ export interface LocalOutcome {
   readonly wrote: boolean;
   /** The writes to the node's row, by offset. */
   readonly writes: Assignments;
-  /** The strong ones among them; null if there are none. Equal lists are the same object. */
+  /** The concrete ones among them; null if there are none. Equal lists are the same object. */
   readonly patch: Assignments | null;
   readonly label: EdgeLabel;
 }
@@ -46,9 +46,9 @@ export interface LocalOutcome {
 /** All that the formula needs to know of a step, apart from its two vertices. Equal labels are the same object. */
 export interface EdgeLabel {
   readonly id: number;
-  /** By the index of the weak place. */
-  readonly weakReads: Assignments;
-  readonly weakWrites: Assignments;
+  /** By the index of the abstract column. */
+  readonly abstractReads: Assignments;
+  readonly abstractWrites: Assignments;
   /** The reads of the shared cells, by offset. */
   readonly cellReads: Assignments;
   /** The messages of networks, and then the updates. */

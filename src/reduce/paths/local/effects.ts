@@ -1,5 +1,5 @@
 /**
- * Lemma 2: the outcomes of a step depend only on its message and on the places that it has read. This file turns the
+ * Lemma 2: the outcomes of a step depend only on its message and on the columns that it has read. This file turns the
  * engine's evaluations into such effects, and refuses a step that involves two ids or spends more than 1.
  */
 import { dismissSpecError } from "../../../engine/evaluation/evaluate-spec.ts";
@@ -14,14 +14,14 @@ import { NO_BUDGET } from "./calls.ts";
 import type { Auditing } from "./evaluator.ts";
 import { NeedsRefinement } from "./fields.ts";
 import { type KeyedEvaluation, KeyedReads } from "./keyed-reads.ts";
-import { BUDGETS, type RowLayout, type Column } from "./layout.ts";
+import { BUDGETS, type Column, type RowLayout } from "./layout.ts";
 import type { LocalNode } from "./nodes.ts";
-import { placesOfReads } from "./reads.ts";
+import { columnsOfReads } from "./reads.ts";
 import type { LocalEvaluation, ValueAt } from "./tree.ts";
 
 /** One outcome of an action. */
 export interface LocalEffect {
-  /** To the node's own places, and to those of the cells. */
+  /** To the node's own columns, and to those of the cells. */
   readonly writes: ReadonlyMap<Column, number>;
   /** The engine's operations that send a message, and those that append to a history. */
   readonly operations: readonly number[];
@@ -56,7 +56,7 @@ export class Acting {
   evaluate(valueAt: ValueAt, auditing: Auditing): LocalEvaluation<Acted> {
     this.#writeState(valueAt);
     const made = this.#subject.evaluator.act(this.#instance, this.#message, this.#state, auditing);
-    const all = this.#readable(placesOfReads(this.#layout, made.reads, this.#instance.action.location));
+    const all = this.#readable(columnsOfReads(this.#layout, made.reads, this.#instance.action.location));
     const keyed = this.#byKey(made, all);
     const reads = keyed?.reads ?? all;
     const effects = made.outcomes.map((outcome, at) =>
@@ -77,7 +77,7 @@ export class Acting {
     const { operations } = layout.engine.parts;
     const { slot } = this.#instance;
     for (const node of [this.#node, layout.nodes.cells])
-      layout.writeRow(this.#state, node, layout.places[node.index].map(valueAt));
+      layout.writeRow(this.#state, node, layout.columns[node.index].map(valueAt));
     layout.writeAmounts(this.#state, valueAt);
     if (slot >= 0)
       this.#state[slot] = operations.apply(operations.intern(slot, "send", this.#received), EMPTY_LINK);
@@ -88,11 +88,11 @@ export class Acting {
     return this.#message < 0 ? null : parts.message(parts.kindAt[this.#instance.slot], this.#message);
   }
 
-  #readable(places: Column[]): Column[] {
-    for (const { node, offset } of places)
+  #readable(columns: Column[]): Column[] {
+    for (const { node, offset } of columns)
       if (node === BUDGETS) this.#subject.expectExactBudget(offset);
       else this.#expectOwn(node);
-    return places;
+    return columns;
   }
 
   #expectOwn(node: number): void {
@@ -102,8 +102,8 @@ export class Acting {
 
   /** Returns null if the evaluation has read no keyed field. */
   #byKey(made: ActionEvaluation, reads: readonly Column[]): KeyedEvaluation | null {
-    const keyedPlace = reads.find(({ key }) => key !== null);
-    if (keyedPlace === undefined) return null;
+    const keyedColumn = reads.find(({ key }) => key !== null);
+    if (keyedColumn === undefined) return null;
     const { evaluator } = this.#subject;
     const keyed = evaluator.during(() => {
       try {
@@ -115,7 +115,7 @@ export class Acting {
       }
     });
     if (keyed?.kept.length === made.outcomes.length && keyed.threw === (made.error !== null)) return keyed;
-    throw new NeedsRefinement(keyedPlace.field!, "weak");
+    throw new NeedsRefinement(keyedColumn.field!, "abstract");
   }
 
   #effectOf({ steps, wrote }: CompiledOutcome, kept: readonly Column[], input: Input): LocalEffect {
@@ -142,28 +142,28 @@ export class Acting {
     return { writes, operations, budget, wrote };
   }
 
-  /** Adds the places that an assignment writes, with their new values. */
+  /** Adds the columns that an assignment writes, with their new values. */
   #write(slot: number, code: number, writes: Map<Column, number>): void {
     const layout = this.#layout;
     const { parts } = layout.engine;
     this.#expectOwn(layout.nodes.at(slot)!.index);
-    const assign = (places: readonly Column[], values: readonly number[]): void => {
-      for (let at = 0; at < places.length; at++) writes.set(places[at], values[at]);
+    const assign = (columns: readonly Column[], values: readonly number[]): void => {
+      for (let at = 0; at < columns.length; at++) writes.set(columns[at], values[at]);
     };
     const all = layout.storedAt(slot)!;
     if (code < 0) {
-      for (const stored of all) assign(stored.places, layout.valuesIn(-1 - code, stored));
+      for (const stored of all) assign(stored.columns, layout.valuesIn(-1 - code, stored));
       return;
     }
     const { code: name, operand } = parts.operations.operationOf(code);
     if (name !== "change") throw this.#unfit("applies an m.change", "Use s.update instead");
-    // The variable's first values are not all records of one type, so it is one place. The action has read that place.
+    // The variable's first values are not all records of one type, so it is one column. The action has read that column.
     if (all[0].field.name === null)
-      return assign(all[0].places, [parts.operations.apply(code, this.#state[slot])]);
+      return assign(all[0].columns, [parts.operations.apply(code, this.#state[slot])]);
     const pairs = parts.content(parts.kinds[parts.changesKind], operand);
     for (let at = 0; at < pairs.length; at += 2) {
       const stored = all[pairs[at] - 1];
-      assign(stored.places, layout.valuesOf(stored, pairs[at + 1]));
+      assign(stored.columns, layout.valuesOf(stored, pairs[at + 1]));
     }
   }
 }
@@ -175,15 +175,15 @@ interface Input {
 
 /** Removes the keys that an outcome leaves alone from its writes. */
 function keep(kept: readonly Column[], writes: Map<Column, number>, { reads, valueAt }: Input): void {
-  for (const place of kept) {
+  for (const column of kept) {
     // The two evaluations disagree, so the proxy does not suit this spec.
-    if (writes.get(place) !== valueAt(place)) throw new NeedsRefinement(place.field!, "weak");
-    writes.delete(place);
+    if (writes.get(column) !== valueAt(column)) throw new NeedsRefinement(column.field!, "abstract");
+    writes.delete(column);
   }
   for (const { field } of writes.keys()) {
-    const keptKeys = kept.filter((place) => place.field === field);
-    // Places for single keys do not pay if a step that changes one key reads all the others.
-    if (keptKeys.length > 1 && keptKeys.every((place) => reads.includes(place)))
-      throw new NeedsRefinement(field!, "weak");
+    const keptKeys = kept.filter((column) => column.field === field);
+    // Columns for single keys do not pay if a step that changes one key reads all the others.
+    if (keptKeys.length > 1 && keptKeys.every((column) => reads.includes(column)))
+      throw new NeedsRefinement(field!, "abstract");
   }
 }

@@ -42,7 +42,7 @@ export class Evaluator {
     this.engine = context.engine;
     this.#context = context;
     this.#mustStop = mustStop;
-    // A record that a function gets but does not use cannot change its result. Counting it would read all weak fields.
+    // A record that a function gets but does not use cannot change its result. Counting it would read all abstract fields.
     this.engine.checks.notesUnused = false;
     this.engine.transitions.notesUnused = false;
   }
@@ -57,7 +57,12 @@ export class Evaluator {
     });
   }
 
-  ask(check: Check, instance: CheckInstance, { before, after }: States, auditing: Auditing): ObservedPredicate {
+  ask(
+    check: Check,
+    instance: CheckInstance,
+    { before, after }: States,
+    auditing: Auditing,
+  ): ObservedPredicate {
     const { checks } = this.engine;
     return this.during(() => {
       const { answer, reads } = checks.observe(check, instance.bound, before, after);

@@ -10,10 +10,10 @@ import { type Id, isId, membersOf } from "../../../spec/values/ids.ts";
 import { isValueObject } from "../../../spec/values/value.ts";
 
 /**
- * A "strong" field is part of a vertex. A "weak" field is not: each vertex has a set of its possible values. A "keyed" field
- * is a weak Map with one such set for each key. The list is in the order in which a search refines a field.
+ * A "concrete" field is part of a vertex. An "abstract" field is not: each vertex has a set of its possible values. A "keyed" field
+ * is an abstract Map with one such set for each key. The list is in the order in which a search refines a field.
  */
-export const PRECISIONS = ["keyed", "weak", "strong"] as const;
+export const PRECISIONS = ["keyed", "abstract", "concrete"] as const;
 export type Precision = (typeof PRECISIONS)[number];
 
 /** A field of a variable that holds records, or all of another variable. */
@@ -100,10 +100,10 @@ function keysOf(
 
 /** A node's notes about its peers, such as its votes or `nextIndex`, take many values, and properties seldom read them. */
 function firstPrecision(variable: StateVariable, values: readonly unknown[], hasKeys: boolean): Precision {
-  if (variable.role !== "perNode") return "strong";
+  if (variable.role !== "perNode") return "concrete";
   if (hasKeys) return "keyed";
   const isAboutPeers = values.some((value) => isSet(value) || (isMap(value) && holdsId(value)));
-  return isAboutPeers || variable.owners.length > 1 ? "weak" : "strong";
+  return isAboutPeers || variable.owners.length > 1 ? "abstract" : "concrete";
 }
 
 function holdsId(value: unknown): boolean {

@@ -11,12 +11,12 @@ import { changesOf, collectionProxy, type SplitCollection } from "../../../engin
 import type { PartReader } from "../../../engine/split/split.ts";
 import type { Operation } from "../../../spec/state/made.ts";
 import type { Id } from "../../../spec/values/ids.ts";
-import type { RowLayout, Column, StoredField } from "./layout.ts";
-import { placesOfReads } from "./reads.ts";
+import type { Column, RowLayout, StoredField } from "./layout.ts";
+import { columnsOfReads } from "./reads.ts";
 
 export interface KeyedEvaluation {
   readonly reads: Column[];
-  /** For each outcome: the places of keyed fields that keep their value, although the outcome assigns the field. */
+  /** For each outcome: the columns of keyed fields that keep their value, although the outcome assigns the field. */
   readonly kept: readonly (readonly Column[])[];
   readonly threw: boolean;
 }
@@ -29,7 +29,7 @@ export class KeyedReads {
   readonly #state: Int32Array;
   readonly #recorder = new Recorder();
   /** The reads of keys. Each has the number of the recorder's reads before it. */
-  readonly #keyReads: { readonly after: number; readonly place: Column }[] = [];
+  readonly #keyReads: { readonly after: number; readonly column: Column }[] = [];
   readonly #maps = new Map<StoredField, { readonly split: SplitCollection; readonly proxy: unknown }>();
 
   constructor(layout: RowLayout, state: Int32Array) {
@@ -73,12 +73,12 @@ export class KeyedReads {
     });
   }
 
-  #splitOf({ field, places }: StoredField, map: ImmutableMap<unknown, unknown>): SplitCollection {
-    const note = (place: Column): void => {
-      this.#keyReads.push({ after: this.#recorder.reads.length, place });
+  #splitOf({ field, columns }: StoredField, map: ImmutableMap<unknown, unknown>): SplitCollection {
+    const note = (column: Column): void => {
+      this.#keyReads.push({ after: this.#recorder.reads.length, column });
     };
     const whole = (): typeof map => {
-      places.forEach(note);
+      columns.forEach(note);
       return map;
     };
     return {
@@ -92,13 +92,13 @@ export class KeyedReads {
         // A keyed field has no other keys, or it would have been refined.
         const at = field.keys.indexOf(key as Id);
         if (at < 0) return whole().has(key) ? { key, value: map.get(key) } : null;
-        note(places[at]);
+        note(columns[at]);
         return map.has(key) ? { key, value: map.get(key) } : null;
       },
     };
   }
 
-  /** Returns the places that an outcome keeps. Every other use of a proxy in it reads the whole Map. */
+  /** Returns the columns that an outcome keeps. Every other use of a proxy in it reads the whole Map. */
   #keptBy(operations: readonly Operation[], source: ObservedSource): Column[] {
     const kept: Column[] = [];
     for (const [at, { slot, code, operand }] of operations.entries()) {
@@ -128,8 +128,8 @@ export class KeyedReads {
       return [];
     }
     for (const { key, entry } of changes) for (const one of [key, entry?.value]) this.#readWhole(one);
-    const { field, places } = stored!;
-    return places.filter((_, at) => changes.every(({ key }) => key !== field.keys[at]));
+    const { field, columns } = stored!;
+    return columns.filter((_, at) => changes.every(({ key }) => key !== field.keys[at]));
   }
 
   /** Encoding a value reads all proxies in it, at any depth. */
@@ -140,13 +140,13 @@ export class KeyedReads {
   /** Merges the reads of keys with the other reads, in the order in which they were made. */
   #reads(): Column[] {
     const { reads } = this.#recorder;
-    const places: Column[] = [];
+    const columns: Column[] = [];
     let next = 0;
     for (let at = 0; at <= reads.length; at++) {
-      for (; this.#keyReads[next]?.after === at; next++) places.push(this.#keyReads[next].place);
+      for (; this.#keyReads[next]?.after === at; next++) columns.push(this.#keyReads[next].column);
       if (at < reads.length && this.#keyed(reads[at].slot, reads[at].field) === undefined)
-        places.push(...placesOfReads(this.#layout, [reads[at]]));
+        columns.push(...columnsOfReads(this.#layout, [reads[at]]));
     }
-    return places;
+    return columns;
   }
 }

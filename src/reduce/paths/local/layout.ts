@@ -1,5 +1,5 @@
 /**
- * Lays out each node's data as a row of integers, and converts between rows and the engine's states. A *place* is one
+ * Lays out each node's data as a row of integers, and converts between rows and the engine's states. A *column* is one
  * position of a row: a field, or one key of a keyed field. Two rows of a node are equal only if its data is equal.
  */
 import { Map as ImmutableMap } from "immutable";
@@ -8,47 +8,47 @@ import type { Engine } from "../../../engine/engine.ts";
 import { isPlainMap } from "../../../engine/split/split.ts";
 import type { Id } from "../../../spec/values/ids.ts";
 import { Unfit } from "../obstacles.ts";
-import { type Field, type Precision, NeedsRefinement } from "./fields.ts";
+import { type Field, NeedsRefinement, type Precision } from "./fields.ts";
 import type { LocalNode, LocalNodes } from "./nodes.ts";
 
 /** The value of a key that a Map lacks. Other values of keys are 1 + the id of the entry's value. */
 export const NO_ENTRY = 0;
 
-/** The `node` of a budget's place. */
+/** The `node` of a budget's column. */
 export const BUDGETS = -1;
 
 export interface Column {
   readonly node: number;
   /** The position in the node's row; for a budget, its index among the budgets. */
   readonly offset: number;
-  /** The position among the node's weak places; -1 for a strong place or a budget. */
-  readonly weakIndex: number;
+  /** The position among the node's abstract columns; -1 for a concrete column or a budget. */
+  readonly abstractIndex: number;
   /** Null for a budget. */
   readonly field: Field | null;
   readonly slot: number;
   /** Null unless the field is keyed. */
   readonly key: Id | null;
-  /** Whether a step property reads the place in the state after the step. */
+  /** Whether a step property reads the column in the state after the step. */
   readonly isAfter: boolean;
 }
 
-/** A field in one slot, and its places. Only a keyed field has several. */
+/** A field in one slot, and its columns. Only a keyed field has several. */
 export interface StoredField {
   readonly field: Field;
   readonly slot: number;
   readonly isKeyed: boolean;
-  readonly places: readonly Column[];
+  readonly columns: readonly Column[];
 }
 
 export class RowLayout {
   readonly engine: Engine;
   readonly nodes: LocalNodes;
   /** By node. */
-  readonly places: Column[][];
-  readonly weakPlaces: Column[][];
-  /** The slots of the budgets, and their places. */
+  readonly columns: Column[][];
+  readonly abstractColumns: Column[][];
+  /** The slots of the budgets, and their columns. */
   readonly budgetSlots: number[] = [];
-  readonly #budgetPlaces: Column[] = [];
+  readonly #budgetColumns: Column[] = [];
   /** By slot. */
   readonly #stored: StoredField[][] = [];
   /** By slot of a variable that has fields: the id of its records' type. */
@@ -66,8 +66,8 @@ export class RowLayout {
   ) {
     this.engine = engine;
     this.nodes = nodes;
-    this.places = nodes.all.map(() => []);
-    this.weakPlaces = nodes.all.map(() => []);
+    this.columns = nodes.all.map(() => []);
+    this.abstractColumns = nodes.all.map(() => []);
     this.#entries = fields.map(() => new Map());
     this.#maps = fields.map(() => new Map());
     for (const { slots } of nodes.all) for (const slot of slots) this.#stored[slot] = [];
@@ -79,10 +79,10 @@ export class RowLayout {
     for (const { role, firstSlot: slot } of engine.model.variables) {
       if (role !== "budget") continue;
       const offset = this.budgetSlots.push(slot) - 1;
-      this.#budgetPlaces[slot] = {
+      this.#budgetColumns[slot] = {
         node: BUDGETS,
         offset,
-        weakIndex: -1,
+        abstractIndex: -1,
         field: null,
         slot,
         key: null,
@@ -95,14 +95,22 @@ export class RowLayout {
   #addField(field: Field, slot: number, precision: Precision): void {
     const node = this.nodes.at(slot)!.index;
     const isKeyed = precision === "keyed";
-    const places = (isKeyed ? field.keys : [null]).map((key) => {
-      const weakIndex = precision === "strong" ? -1 : this.weakPlaces[node].length;
-      const place = { node, offset: this.places[node].length, weakIndex, field, slot, key, isAfter: false };
-      this.places[node].push(place);
-      if (weakIndex >= 0) this.weakPlaces[node].push(place);
-      return place;
+    const columns = (isKeyed ? field.keys : [null]).map((key) => {
+      const abstractIndex = precision === "concrete" ? -1 : this.abstractColumns[node].length;
+      const column = {
+        node,
+        offset: this.columns[node].length,
+        abstractIndex,
+        field,
+        slot,
+        key,
+        isAfter: false,
+      };
+      this.columns[node].push(column);
+      if (abstractIndex >= 0) this.abstractColumns[node].push(column);
+      return column;
     });
-    this.#stored[slot].push({ field, slot, isKeyed, places });
+    this.#stored[slot].push({ field, slot, isKeyed, columns });
   }
 
   /** Returns undefined for the slot of a budget or a link. */
@@ -112,11 +120,11 @@ export class RowLayout {
 
   /** Returns undefined unless the slot holds a budget. */
   budgetAt(slot: number): Column | undefined {
-    return this.#budgetPlaces[slot];
+    return this.#budgetColumns[slot];
   }
 
-  afterStep(place: Column): Column {
-    return cached(this.#afterStep, place, () => ({ ...place, isAfter: true }));
+  afterStep(column: Column): Column {
+    return cached(this.#afterStep, column, () => ({ ...column, isAfter: true }));
   }
 
   amountsIn(state: Int32Array): number[] {
@@ -124,10 +132,10 @@ export class RowLayout {
     return this.budgetSlots.map((slot) => parts.value(parts.kindAt[slot], state[slot]) as number);
   }
 
-  writeAmounts(state: Int32Array, valueAt: (place: Column) => number): void {
+  writeAmounts(state: Int32Array, valueAt: (column: Column) => number): void {
     const { parts } = this.engine;
     for (const slot of this.budgetSlots)
-      state[slot] = parts.intern(parts.kindAt[slot], valueAt(this.#budgetPlaces[slot]));
+      state[slot] = parts.intern(parts.kindAt[slot], valueAt(this.#budgetColumns[slot]));
   }
 
   rowIn(state: Int32Array, node: LocalNode): number[] {
@@ -135,7 +143,7 @@ export class RowLayout {
     for (const slot of node.slots)
       for (const stored of this.#stored[slot]) {
         const values = this.valuesOf(stored, this.#fieldIn(state[slot], stored));
-        for (let at = 0; at < values.length; at++) row[stored.places[at].offset] = values[at];
+        for (let at = 0; at < values.length; at++) row[stored.columns[at].offset] = values[at];
       }
     return row;
   }
@@ -153,12 +161,12 @@ export class RowLayout {
     return parts.member(variable.ordinal, part, position);
   }
 
-  /** Returns the values of a field's places, if its slot holds this part. */
+  /** Returns the values of a field's columns, if its slot holds this part. */
   valuesIn(part: number, stored: StoredField): readonly number[] {
     return this.valuesOf(stored, this.#fieldIn(part, stored));
   }
 
-  /** Returns the values of a field's places, if the field has the value with this id. */
+  /** Returns the values of a field's columns, if the field has the value with this id. */
   valuesOf({ field, isKeyed }: StoredField, id: number): readonly number[] {
     return isKeyed ? cached(this.#entries[field.index], id, () => this.#entriesOf(field, id)) : [id];
   }
@@ -167,7 +175,7 @@ export class RowLayout {
     const { parts } = this.engine;
     const map = parts.value(field.kind, id);
     if (!isPlainMap(map) || field.keys.filter((key) => map.has(key)).length < map.size)
-      throw new NeedsRefinement(field, "weak");
+      throw new NeedsRefinement(field, "abstract");
     const entryKind = parts.kinds[field.variable.ordinal].members;
     return field.keys.map((key) => (map.has(key) ? 1 + parts.intern(entryKind, map.get(key)) : NO_ENTRY));
   }
@@ -184,18 +192,18 @@ export class RowLayout {
     }
   }
 
-  /** Writes the strong places of a node. Its weak places get their initial values. */
-  writeStrong(state: Int32Array, node: LocalNode, valueAt: (place: Column) => number): void {
+  /** Writes the concrete columns of a node. Its abstract columns get their initial values. */
+  writeConcrete(state: Int32Array, node: LocalNode, valueAt: (column: Column) => number): void {
     const initial = this.#initialRows[node.index];
-    const row = this.places[node.index].map((place) =>
-      place.weakIndex < 0 ? valueAt(place) : initial[place.offset],
+    const row = this.columns[node.index].map((column) =>
+      column.abstractIndex < 0 ? valueAt(column) : initial[column.offset],
     );
     this.writeRow(state, node, row);
   }
 
-  #idOf({ field, isKeyed, places }: StoredField, row: readonly number[]): number {
-    if (!isKeyed) return row[places[0].offset];
-    const values = places.map(({ offset }) => row[offset]);
+  #idOf({ field, isKeyed, columns }: StoredField, row: readonly number[]): number {
+    if (!isKeyed) return row[columns[0].offset];
+    const values = columns.map(({ offset }) => row[offset]);
     return cached(this.#maps[field.index], values.join(), () => this.#mapOf(field, values));
   }
 

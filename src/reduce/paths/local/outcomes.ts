@@ -1,9 +1,16 @@
 /** Builds outcomes from the reads and writes of an evaluation, and interns their labels and patches. */
 import { Rows } from "../../sets/tables.ts";
-import { type Assignments, type EdgeLabel, type LocalMessage, NO_BUDGET, type LocalOutcome, UNREAD } from "./calls.ts";
+import {
+  type Assignments,
+  type EdgeLabel,
+  type LocalMessage,
+  type LocalOutcome,
+  NO_BUDGET,
+  UNREAD,
+} from "./calls.ts";
 import { BUDGETS, type Column } from "./layout.ts";
 
-/** Places, each with its value. */
+/** Columns, each with its value. */
 export type ColumnValues = ReadonlyMap<Column, number>;
 
 /** The effect of a step on one node, and the messages that it sends. */
@@ -11,7 +18,7 @@ export interface NodeChange {
   readonly isUpdate: boolean;
   readonly threw: boolean;
   readonly wrote: boolean;
-  /** Only the node's own places, without those whose value the step has read and keeps. */
+  /** Only the node's own columns, without those whose value the step has read and keeps. */
   readonly writes: ColumnValues;
   readonly sends: readonly LocalMessage[];
   readonly updates: readonly LocalMessage[];
@@ -40,16 +47,16 @@ export class LocalOutcomes {
     const { threw, wrote } = change;
     const writes: number[] = [];
     const patch: number[] = [];
-    const weakWrites: number[] = [];
-    for (const place of [...change.writes.keys()].sort((a, b) => a.offset - b.offset)) {
-      const value = change.writes.get(place)!;
-      writes.push(place.offset, value);
-      if (place.weakIndex < 0) patch.push(place.offset, value);
-      else weakWrites.push(place.weakIndex, value);
+    const abstractWrites: number[] = [];
+    for (const column of [...change.writes.keys()].sort((a, b) => a.offset - b.offset)) {
+      const value = change.writes.get(column)!;
+      writes.push(column.offset, value);
+      if (column.abstractIndex < 0) patch.push(column.offset, value);
+      else abstractWrites.push(column.abstractIndex, value);
     }
-    const label = this.#labelOf(node, reads, change, weakWrites);
+    const label = this.#labelOf(node, reads, change, abstractWrites);
     let readsBudget = false;
-    for (const place of reads.keys()) readsBudget ||= place.node === BUDGETS;
+    for (const column of reads.keys()) readsBudget ||= column.node === BUDGETS;
     return {
       readsBudget,
       threw,
@@ -66,33 +73,33 @@ export class LocalOutcomes {
     return this.#patches[id];
   }
 
-  #labelOf(node: number, reads: ColumnValues, change: NodeChange, weakWrites: Assignments): EdgeLabel {
+  #labelOf(node: number, reads: ColumnValues, change: NodeChange, abstractWrites: Assignments): EdgeLabel {
     const { isUpdate, updates, budget, exempt } = change;
-    const weakReads: number[] = [];
+    const abstractReads: number[] = [];
     const cellReads: number[] = [];
     let amount = UNREAD;
-    for (const [place, value] of reads) {
-      if (place.weakIndex >= 0) weakReads.push(place.weakIndex, value);
-      else if (place.node !== node && place.node !== BUDGETS) cellReads.push(place.offset, value);
-      else if (place.node === BUDGETS && place.offset === budget) amount = value;
+    for (const [column, value] of reads) {
+      if (column.abstractIndex >= 0) abstractReads.push(column.abstractIndex, value);
+      else if (column.node !== node && column.node !== BUDGETS) cellReads.push(column.offset, value);
+      else if (column.node === BUDGETS && column.offset === budget) amount = value;
     }
     const sends = [...new Set([...change.sends, ...updates])];
     // An update that changes nothing is an edge too, because the formula asks whether it was made.
-    const isIdle = !isUpdate && weakWrites.length + sends.length === 0 && budget === NO_BUDGET;
+    const isIdle = !isUpdate && abstractWrites.length + sends.length === 0 && budget === NO_BUDGET;
     const key = [
       budget,
       amount,
       exempt,
       Number(isIdle),
-      weakReads.length,
-      weakWrites.length,
+      abstractReads.length,
+      abstractWrites.length,
       cellReads.length,
     ];
-    const id = this.#labelKeys.intern(key.concat(weakReads, weakWrites, cellReads, sends.map(idOf)));
+    const id = this.#labelKeys.intern(key.concat(abstractReads, abstractWrites, cellReads, sends.map(idOf)));
     this.#labels[id] ??= {
       id,
-      weakReads,
-      weakWrites,
+      abstractReads,
+      abstractWrites,
       cellReads,
       sends,
       updates,

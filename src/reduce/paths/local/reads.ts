@@ -1,22 +1,22 @@
-/** Translates the engine's reads into places. */
+/** Translates the engine's reads into columns. */
 import { type Read, SHAPE } from "../../../engine/evaluation/observe.ts";
 import type { SourceLocation } from "../../../spec/call-site.ts";
 import { Unfit } from "../obstacles.ts";
 import { WITHOUT_OUTAGES } from "../outages.ts";
-import type { RowLayout, Column } from "./layout.ts";
+import type { Column, RowLayout } from "./layout.ts";
 
-/** Returns the places that decide the results of these reads. `reader` is the action or property that has made them. */
-export function placesOfReads(
+/** Returns the columns that decide the results of these reads. `reader` is the action or property that has made them. */
+export function columnsOfReads(
   layout: RowLayout,
   reads: readonly Read[],
   reader: SourceLocation | null = null,
 ): Column[] {
-  const places: Column[] = [];
+  const columns: Column[] = [];
   for (const read of reads) {
     expectReadable(layout, read, reader);
-    addPlacesOfRead(layout, read, places);
+    addColumnsOfRead(layout, read, columns);
   }
-  return places;
+  return columns;
 }
 
 /** Lemma 1 forbids a read of a network, and lemma 16 that of an outage. */
@@ -36,8 +36,8 @@ function expectReadable(
     throw new Unfit(`the spec reads ${variable.name}`, WITHOUT_OUTAGES, reader);
 }
 
-function addPlacesOfRead(layout: RowLayout, { side, slot, field }: Read, places: Column[]): void {
-  const add = (place: Column): void => void places.push(side === 0 ? place : layout.afterStep(place));
+function addColumnsOfRead(layout: RowLayout, { side, slot, field }: Read, columns: Column[]): void {
+  const add = (column: Column): void => void columns.push(side === 0 ? column : layout.afterStep(column));
   const budget = layout.budgetAt(slot);
   if (budget !== undefined) return add(budget);
   for (const stored of layout.storedAt(slot)!) {
@@ -45,6 +45,6 @@ function addPlacesOfRead(layout: RowLayout, { side, slot, field }: Read, places:
     // A variable that has fields always holds records of one type, and a keyed one always holds a Map.
     const isRead =
       field === SHAPE ? name === null && !stored.isKeyed : field === null || name === null || name === field;
-    if (isRead) stored.places.forEach(add);
+    if (isRead) stored.columns.forEach(add);
   }
 }

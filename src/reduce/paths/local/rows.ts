@@ -1,4 +1,4 @@
-/** Interns rows. A *core* is a row whose weak places are 0: the values of a node's strong places. */
+/** Interns rows. A *projection* is a row whose abstract columns are 0: the values of a node's concrete columns. */
 import { Rows } from "../../sets/tables.ts";
 import type { Assignments } from "./calls.ts";
 import type { RowLayout } from "./layout.ts";
@@ -40,6 +40,6 @@ export class RowTable {
   }
 }
 
-export function coreValues({ places }: RowLayout, node: number, row: readonly number[]): number[] {
-  return row.map((value, offset) => (places[node][offset].weakIndex < 0 ? value : 0));
+export function projectedValues({ columns }: RowLayout, node: number, row: readonly number[]): number[] {
+  return row.map((value, offset) => (columns[node][offset].abstractIndex < 0 ? value : 0));
 }

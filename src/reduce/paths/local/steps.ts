@@ -8,17 +8,17 @@ import type { DecomposedModel } from "../subject.ts";
 import { ActionCall, renamedEffect } from "../symmetry/action-call.ts";
 import { equivariant } from "../symmetry/equivariance.ts";
 import {
+  type ColumnRenamings,
   type RenamedColumns,
   type RenamingPair,
-  type ColumnRenamings,
   sharedEvaluation,
 } from "../symmetry/renamed.ts";
 import type { LocalCall, LocalCallResult, LocalMessage, LocalOutcome } from "./calls.ts";
 import { type Acted, Acting, type LocalEffect } from "./effects.ts";
-import type { RowLayout, Column } from "./layout.ts";
+import type { Column, RowLayout } from "./layout.ts";
 import type { LocalNode } from "./nodes.ts";
-import { NO_CHANGE, LocalOutcomes, type ColumnValues } from "./outcomes.ts";
-import { TreeBranch, type LocalEvaluation, type MemoizedFunction, resultOf, type ValueAt } from "./tree.ts";
+import { type ColumnValues, LocalOutcomes, NO_CHANGE } from "./outcomes.ts";
+import { type LocalEvaluation, type MemoizedFunction, resultOf, TreeBranch, type ValueAt } from "./tree.ts";
 import { Updates } from "./updates.ts";
 
 /** The instance that is evaluated in the place of another one. */
@@ -67,7 +67,13 @@ export class LocalSteps {
     const { model, parts, transitions } = this.#subject.engine;
     const receiver = model.variables[parts.kindAt[link]].ownerIds(link)[1];
     const id = this.#messageIds.set(link, part, this.messages.length);
-    const message: LocalMessage = { id, node: this.#layout.nodes.named(receiver)!.index, link, part, calls: [] };
+    const message: LocalMessage = {
+      id,
+      node: this.#layout.nodes.named(receiver)!.index,
+      link,
+      part,
+      calls: [],
+    };
     this.messages.push(message);
     for (const instance of transitions.receiversOf(link, part))
       message.calls.push(this.#callOf(instance, message));
@@ -95,7 +101,7 @@ export class LocalSteps {
       return this.#resultOf(instance, shared, valueAt, back);
     }
     const reads: Column[] = [];
-    const leaf = resultOf(this.#actedBy(instance, message), valueAt, (place) => reads.push(place));
+    const leaf = resultOf(this.#actedBy(instance, message), valueAt, (column) => reads.push(column));
     return this.#resultOf(instance, { reads, leaf }, valueAt, null);
   }
 
@@ -120,7 +126,7 @@ export class LocalSteps {
   ): LocalEvaluation<LocalCallResult> {
     if (effects.length === 0 && !threw) return { reads, leaf: { outcomes: [], boundsHit } };
     const values = new Map<Column, number>();
-    for (const place of reads) values.set(place, valueAt(place));
+    for (const column of reads) values.set(column, valueAt(column));
     const { index: node } = this.#subject.actors[instance.ordinal];
     const outcomes = effects.map((effect) =>
       this.#outcomeOf(instance, values, back === null ? effect : renamedEffect(this.#subject, effect, back)),
@@ -129,14 +135,18 @@ export class LocalSteps {
     return { reads, leaf: { outcomes, boundsHit } };
   }
 
-  #outcomeOf(instance: Instance, reads: ColumnValues, { writes: all, operations, budget, wrote }: LocalEffect): LocalOutcome {
+  #outcomeOf(
+    instance: Instance,
+    reads: ColumnValues,
+    { writes: all, operations, budget, wrote }: LocalEffect,
+  ): LocalOutcome {
     const { engine, actors, exemptions, nodes } = this.#subject;
     const { index: node } = actors[instance.ordinal];
     const exempt = exemptions[instance.action.ordinal];
     const writes = new Map<Column, number>();
     const cellWrites = new Map<Column, number>();
-    for (const [place, value] of all)
-      if (reads.get(place) !== value) (place.node === node ? writes : cellWrites).set(place, value);
+    for (const [column, value] of all)
+      if (reads.get(column) !== value) (column.node === node ? writes : cellWrites).set(column, value);
     const sends: LocalMessage[] = [];
     const appends = new Map<LocalNode, number[]>();
     for (const code of operations) {

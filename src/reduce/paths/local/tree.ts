@@ -1,11 +1,11 @@
 /**
- * A decision tree that memoizes one function by the places that it reads. The engine's own trees would not do: they read
+ * A decision tree that memoizes one function by the columns that it reads. The engine's own trees would not do: they read
  * a Map as a whole, and are cleared when they are full.
  */
 import type { Column } from "./layout.ts";
 
-/** Returns the value of a place in some state. */
-export type ValueAt = (place: Column) => number;
+/** Returns the value of a column in some state. */
+export type ValueAt = (column: Column) => number;
 
 /** An evaluation in one state. Its result must be the same in every state that agrees with it on the reads. */
 export interface LocalEvaluation<Leaf> {
@@ -47,18 +47,18 @@ export class TreeBranch<Leaf> {
     return child;
   }
 
-  /** Evaluates the function in a state that leads to this unknown branch. `valueAt` supplies the places not read so far. */
+  /** Evaluates the function in a state that leads to this unknown branch. `valueAt` supplies the columns not read so far. */
   grow(evaluate: Evaluate<Leaf>, valueAt: ValueAt): void {
     const known = new Map<Column, number>();
     for (let branch: TreeBranch<Leaf> = this; branch.#parent !== null; branch = branch.#parent)
       known.set(branch.#parent.read!, branch.#value);
-    const { reads, leaf } = evaluate((place) => known.get(place) ?? valueAt(place));
+    const { reads, leaf } = evaluate((column) => known.get(column) ?? valueAt(column));
     let branch: TreeBranch<Leaf> = this;
-    for (const place of reads) {
-      if (known.has(place)) continue;
-      const value = valueAt(place);
-      known.set(place, value);
-      branch.read = place;
+    for (const column of reads) {
+      if (known.has(column)) continue;
+      const value = valueAt(column);
+      known.set(column, value);
+      branch.read = column;
       branch = branch.child(value);
     }
     branch.leaf = leaf;
@@ -70,11 +70,11 @@ export interface MemoizedFunction<Leaf> {
   readonly evaluate: Evaluate<Leaf>;
 }
 
-/** Returns the result of a function in one state. `onRead` gets each place on which it depends. */
+/** Returns the result of a function in one state. `onRead` gets each column on which it depends. */
 export function resultOf<Leaf>(
   { root, evaluate }: MemoizedFunction<Leaf>,
   valueAt: ValueAt,
-  onRead?: (place: Column) => void,
+  onRead?: (column: Column) => void,
 ): Leaf {
   for (let branch = root; ; branch = branch.child(valueAt(branch.read!))) {
     if (branch.isUnknown) branch.grow(evaluate, valueAt);

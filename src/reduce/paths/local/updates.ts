@@ -11,10 +11,10 @@ import { equivariant, type RenamableCall } from "../symmetry/equivariance.ts";
 import type { ColumnRenamings } from "../symmetry/renamed.ts";
 import { type LocalCallResult, type LocalMessage, UPDATE } from "./calls.ts";
 import type { Auditing } from "./evaluator.ts";
-import type { RowLayout, Column } from "./layout.ts";
+import type { Column, RowLayout } from "./layout.ts";
 import type { LocalNode } from "./nodes.ts";
-import { NO_CHANGE, type LocalOutcomes, type ColumnValues } from "./outcomes.ts";
-import { TreeBranch, type Evaluate, type LocalEvaluation } from "./tree.ts";
+import { type ColumnValues, type LocalOutcomes, NO_CHANGE } from "./outcomes.ts";
+import { type Evaluate, type LocalEvaluation, TreeBranch } from "./tree.ts";
 
 /** An update that still changes a history after this many repetitions makes its graph infinite, or nearly so. */
 const REPEATS_MAX = 3;
@@ -28,7 +28,12 @@ export class Updates {
   readonly #known = new Map<string, LocalMessage>();
 
   /** Adds each new update to `messages`. */
-  constructor(subject: DecomposedModel, renamings: ColumnRenamings, outcomes: LocalOutcomes, messages: LocalMessage[]) {
+  constructor(
+    subject: DecomposedModel,
+    renamings: ColumnRenamings,
+    outcomes: LocalOutcomes,
+    messages: LocalMessage[],
+  ) {
     this.#subject = subject;
     this.#layout = renamings.layout;
     this.#renamings = renamings;
@@ -39,46 +44,51 @@ export class Updates {
   /** Returns the update that makes these writes wherever the cells have the values that the step has read. */
   ofCells(allReads: ColumnValues, writes: ColumnValues, exempt: number): LocalMessage {
     const node = this.#layout.nodes.cells;
-    const reads = new Map([...allReads].filter(([place]) => place.node === node.index));
+    const reads = new Map([...allReads].filter(([column]) => column.node === node.index));
     const evaluate: Evaluate<LocalCallResult> = (valueAt) => {
-      const places = [...reads.keys()];
-      const fits = places.every((place) => valueAt(place) === reads.get(place));
+      const columns = [...reads.keys()];
+      const fits = columns.every((column) => valueAt(column) === reads.get(column));
       return fits
         ? this.#made(node, reads, writes, exempt)
-        : { reads: places, leaf: { outcomes: [], boundsHit: 0 } };
+        : { reads: columns, leaf: { outcomes: [], boundsHit: 0 } };
     };
     return this.#update(node, `${exempt} ${textOf(reads)} ${textOf(writes)}`, evaluate);
   }
 
   /** Returns the update that appends the events of one step. `codes` are the engine's operations. */
   ofHistory(node: LocalNode, codes: readonly number[], exempt: number): LocalMessage {
-    const [place] = this.#layout.places[node.index];
+    const [column] = this.#layout.columns[node.index];
     return this.#update(node, `${exempt} ${codes.join()}`, (valueAt) => {
-      const before = valueAt(place);
+      const before = valueAt(column);
       const after = this.#appended(node, codes, before, "audited");
-      equivariant(this.#renamings, this.#callOf(node, codes), { reads: [place], leaf: after }, valueAt);
+      equivariant(this.#renamings, this.#callOf(node, codes), { reads: [column], leaf: after }, valueAt);
       this.#expectNoCounting(node, codes, after);
-      return this.#made(node, new Map([[place, before]]), new Map([[place, after]]), exempt);
+      return this.#made(node, new Map([[column, before]]), new Map([[column, after]]), exempt);
     });
   }
 
   #callOf(node: LocalNode, codes: readonly number[]): RenamableCall<number> {
     const { parts } = this.#subject.engine;
-    const [place] = this.#layout.places[node.index];
+    const [column] = this.#layout.columns[node.index];
     const codesUnder = (renaming: Renaming): number[] =>
       codes.map((code) => parts.renameOperation(code, renaming, renaming.slots));
     return {
-      name: `the history ${place.field!.variable.name}`,
+      name: `the history ${column.field!.variable.name}`,
       isFixedBy: (renaming) => codesUnder(renaming).every((code, at) => code === codes[at]),
       evaluateRenamed: (renaming, valueAt) => ({
-        reads: [place],
-        leaf: this.#appended(node, codesUnder(renaming), valueAt(place), "unaudited"),
+        reads: [column],
+        leaf: this.#appended(node, codesUnder(renaming), valueAt(column), "unaudited"),
       }),
-      describe: ({ leaf }, renamed) => String(renamed.value(place, leaf)),
+      describe: ({ leaf }, renamed) => String(renamed.value(column, leaf)),
     };
   }
 
-  #appended({ slots: [slot] }: LocalNode, codes: readonly number[], history: number, auditing: Auditing): number {
+  #appended(
+    { slots: [slot] }: LocalNode,
+    codes: readonly number[],
+    history: number,
+    auditing: Auditing,
+  ): number {
     const { engine, evaluator } = this.#subject;
     return evaluator.during(() =>
       codes.reduce((before, code) => {
@@ -97,7 +107,7 @@ export class Updates {
       if (after === before) return;
       before = after;
     }
-    const { name, place } = this.#layout.places[node.index][0].field!.variable;
+    const { name, place } = this.#layout.columns[node.index][0].field!.variable;
     throw new Unfit(
       `the history ${name} grows whenever an event is repeated`,
       "Keep its events in a Set",
@@ -105,7 +115,12 @@ export class Updates {
     );
   }
 
-  #made(node: LocalNode, reads: ColumnValues, writes: ColumnValues, exempt: number): LocalEvaluation<LocalCallResult> {
+  #made(
+    node: LocalNode,
+    reads: ColumnValues,
+    writes: ColumnValues,
+    exempt: number,
+  ): LocalEvaluation<LocalCallResult> {
     const outcome = this.#outcomes.of(node.index, reads, { ...NO_CHANGE, isUpdate: true, writes, exempt });
     return { reads: [...reads.keys()], leaf: { outcomes: [outcome], boundsHit: 0 } };
   }

@@ -19,7 +19,10 @@ const DELETION_CONFLICTS = 2000;
 /** The solver returns to level 0 for images of its clauses when there are this many. */
 const IMAGES_MIN = 200;
 
-/** Gets the steps of a proof, so that a test can verify it. Each learned clause follows by unit propagation. An image counts as added. */
+/**
+ * Gets the steps of a proof, so that a test can verify it. Each learned clause follows by unit propagation. An image counts as
+ * added.
+ */
 export interface ProofListener {
   added(clause: readonly Literal[]): void;
   learned(clause: readonly Literal[]): void;

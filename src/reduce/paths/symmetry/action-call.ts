@@ -2,16 +2,21 @@
 import type { Instance } from "../../../engine/evaluation/instances.ts";
 import type { Renaming } from "../../../engine/symmetry/renamings.ts";
 import { type Acted, Acting, type LocalEffect } from "../local/effects.ts";
-import { BUDGETS, type RowLayout, type Column } from "../local/layout.ts";
+import { BUDGETS, type Column, type RowLayout } from "../local/layout.ts";
 import type { LocalEvaluation, ValueAt } from "../local/tree.ts";
 import type { DecomposedModel } from "../subject.ts";
 import type { RenamableCall } from "./equivariance.ts";
 import type { RenamedColumns } from "./renamed.ts";
 
-export function renamedEffect({ engine }: DecomposedModel, effect: LocalEffect, renamed: RenamedColumns): LocalEffect {
+export function renamedEffect(
+  { engine }: DecomposedModel,
+  effect: LocalEffect,
+  renamed: RenamedColumns,
+): LocalEffect {
   const { renaming } = renamed;
   const writes = new Map<Column, number>();
-  for (const [place, value] of effect.writes) writes.set(renamed.place(place), renamed.value(place, value));
+  for (const [column, value] of effect.writes)
+    writes.set(renamed.column(column), renamed.value(column, value));
   const operations = effect.operations.map((code) =>
     engine.parts.renameOperation(code, renaming, renaming.slots),
   );
@@ -43,7 +48,7 @@ export class ActionCall implements RenamableCall<Acted> {
     return new Acting(this.#subject, this.#layout, instance, message).evaluate(valueAt, "unaudited");
   }
 
-  /** The class of a spend says whether the step has read its budget. So those reads belong to the result. */
+  /** The class of a budgeted step says whether the step has read its budget. So those reads belong to the result. */
   describe({ reads, leaf }: LocalEvaluation<Acted>, renamed: RenamedColumns): string {
     const budgets = new Set(reads.filter(({ node }) => node === BUDGETS).map(({ offset }) => offset));
     const effects = leaf.effects.map((effect) => this.#textOf(renamedEffect(this.#subject, effect, renamed)));

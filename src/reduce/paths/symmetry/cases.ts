@@ -2,7 +2,7 @@
  * Lemma 11: a renaming that fixes the initial state maps the behaviours of a case to those of the renamed case. So one of the
  * two is enough. Two cases have the same key only if one is such a renaming of the other.
  *
- * That needs equivariance (equivariance.ts): the renamed step must be a spend of the renamed class, which names its node.
+ * That needs equivariance (equivariance.ts): the renamed step must be a budgeted step of the renamed class, which names its node.
  */
 
 import { cached } from "../../../base/maps.ts";
@@ -10,7 +10,7 @@ import type { Engine } from "../../../engine/engine.ts";
 import { equalWords } from "../../../engine/parts/words.ts";
 import { Renaming } from "../../../engine/symmetry/renamings.ts";
 import { type Id, indexOfId, membersOf } from "../../../spec/values/ids.ts";
-import { dataOf, type BudgetedStep, type BudgetedStepData } from "../graph/spends.ts";
+import { type BudgetedStep, type BudgetedStepData, dataOf } from "../graph/budgeted-steps.ts";
 import type { DecomposedModel } from "../subject.ts";
 
 /** Using only some renamings is sound, but leaves more cases. These are all that seven ids have. */
@@ -24,7 +24,7 @@ export class CaseSymmetry {
   readonly #subject: DecomposedModel;
   readonly #start: number;
   readonly #renamings: Renaming[] = [];
-  /** By spend: its image under each renaming. */
+  /** By budgeted step: its image under each renaming. */
   readonly #images = new Map<BudgetedStep, readonly BudgetedStep[]>();
 
   constructor(subject: DecomposedModel, start: number) {
@@ -42,21 +42,23 @@ export class CaseSymmetry {
     }
   }
 
-  keyOf(spends: readonly BudgetedStep[]): string {
-    const least = this.#renamed(spends).reduce((one, other) => (compare(other, one) < 0 ? other : one));
+  keyOf(budgetedSteps: readonly BudgetedStep[]): string {
+    const least = this.#renamed(budgetedSteps).reduce((one, other) =>
+      compare(other, one) < 0 ? other : one,
+    );
     return `${this.#start} ${least.join(" ")}`;
   }
 
   /** Returns some renamings that map a case to itself. */
-  symmetriesOf(spends: readonly BudgetedStep[]): Renaming[] {
-    const [own, ...others] = this.#renamed(spends);
+  symmetriesOf(budgetedSteps: readonly BudgetedStep[]): Renaming[] {
+    const [own, ...others] = this.#renamed(budgetedSteps);
     return this.#fewOf(this.#renamings.slice(1).filter((_, at) => compare(others[at], own) === 0));
   }
 
-  /** Returns some renamings that leave each spend of a case as it is. */
-  stabilizersOf(spends: readonly BudgetedStep[]): Renaming[] {
+  /** Returns some renamings that leave each budgeted step of a case as it is. */
+  stabilizersOf(budgetedSteps: readonly BudgetedStep[]): Renaming[] {
     const fixesAll = (at: number): boolean =>
-      spends.every((spend) => this.#cachedImagesOf(spend)[at] === spend);
+      budgetedSteps.every((budgeted) => this.#cachedImagesOf(budgeted)[at] === budgeted);
     return this.#fewOf(this.#renamings.filter((_, at) => at > 0 && fixesAll(at)));
   }
 
@@ -67,30 +69,32 @@ export class CaseSymmetry {
     return all.filter((renaming, at) => at < OTHER_SYMMETRIES_MAX || isSwap(renaming));
   }
 
-  /** Returns the sorted spends under each renaming. The first renaming is the identity. */
-  #renamed(spends: readonly BudgetedStep[]): BudgetedStep[][] {
-    const images = spends.map((spend) => this.#cachedImagesOf(spend));
+  /** Returns the sorted budgeted steps under each renaming. The first renaming is the identity. */
+  #renamed(budgetedSteps: readonly BudgetedStep[]): BudgetedStep[][] {
+    const images = budgetedSteps.map((budgeted) => this.#cachedImagesOf(budgeted));
     return this.#renamings.map((_, at) => images.map((all) => all[at]).sort());
   }
 
-  #cachedImagesOf(spend: BudgetedStep): readonly BudgetedStep[] {
-    return cached(this.#images, spend, () => this.#imagesOf(dataOf(spend)));
+  #cachedImagesOf(budgeted: BudgetedStep): readonly BudgetedStep[] {
+    return cached(this.#images, budgeted, () => this.#imagesOf(dataOf(budgeted)));
   }
 
-  /** Renamings that agree on the ids of a spend give the same image. */
-  #imagesOf(spend: BudgetedStepData): BudgetedStep[] {
+  /** Renamings that agree on the ids of a budgeted step give the same image. */
+  #imagesOf(budgeted: BudgetedStepData): BudgetedStep[] {
     const { firstName } = this.#engine.parts.names;
     const names = new Set<number>();
-    this.#imageOf(spend, this.#renamings[0], (set, index) => {
+    this.#imageOf(budgeted, this.#renamings[0], (set, index) => {
       if (firstName[set] >= 0) names.add(firstName[set] + index);
     });
     const known = new Map<string, BudgetedStep>();
     return this.#renamings.map((renaming) =>
-      cached(known, [...names].map((name) => renaming.to[name]).join(), () => this.#imageOf(spend, renaming)),
+      cached(known, [...names].map((name) => renaming.to[name]).join(), () =>
+        this.#imageOf(budgeted, renaming),
+      ),
     );
   }
 
-  /** `onId` gets each id that the spend mentions. */
+  /** `onId` gets each id that the budgeted step mentions. */
   #imageOf(
     [node, budget, amount, changes]: BudgetedStepData,
     renaming: Renaming,

@@ -1,11 +1,11 @@
 /**
  * The one condition for symmetry in the search by paths. An evaluation is *equivariant* if, under every renaming, the renamed
- * instance gives the renamed result in the renamed state, and reads only renamed places. The audit demands less: only all
+ * instance gives the renamed result in the renamed state, and reads only renamed columns. The audit demands less: only all
  * instances together must be symmetric.
  *
  * No tree of this search gets a leaf that is not equivariant, and instances.ts tests the same for the instances themselves.
  * So an evaluation may serve its renamings (renamed.ts), a case may stand for its renamings (cases.ts), and one instance of a
- * property may stand for others (formula/question-gates.ts). None of these uses has a test of its own. If the condition fails,
+ * property may stand for others (formula/query-gates.ts). None of these uses has a test of its own. If the condition fails,
  * the plan starts the search again without symmetry.
  *
  * Every evaluation is repeated under all renamings, with or without the audit. None is exempt, because a spec has too many ways
@@ -18,7 +18,7 @@ import { arrangementCount, arrangements, classesOf } from "../../../sanitizer/au
 import type { Column } from "../local/layout.ts";
 import type { LocalEvaluation, ValueAt } from "../local/tree.ts";
 import { NotEquivariant } from "../obstacles.ts";
-import { type RenamedColumns, type ColumnRenamings, renamedValueAt } from "./renamed.ts";
+import { type ColumnRenamings, type RenamedColumns, renamedValueAt } from "./renamed.ts";
 
 /** The test tries at most this many renamings of one evaluation. These are all that seven ids have. */
 const RENAMINGS_MAX = 5040;
@@ -56,7 +56,12 @@ class RenamingTest<Leaf> {
   /** The reads of all renamings so far, in the names of the evaluation. */
   readonly #reads: Set<Column>;
 
-  constructor(renamings: ColumnRenamings, call: RenamableCall<Leaf>, evaluation: LocalEvaluation<Leaf>, valueAt: ValueAt) {
+  constructor(
+    renamings: ColumnRenamings,
+    call: RenamableCall<Leaf>,
+    evaluation: LocalEvaluation<Leaf>,
+    valueAt: ValueAt,
+  ) {
     this.#renamings = renamings;
     this.#names = renamings.names;
     this.#call = call;
@@ -85,9 +90,9 @@ class RenamingTest<Leaf> {
 
   #areAlike(a: number, b: number): boolean {
     const { forth: swap } = this.#renamings.of(this.#names.swap(a, b).to);
-    const keepsValue = (place: Column): boolean =>
-      this.#reads.has(swap.place(place)) &&
-      this.#valueAt(swap.place(place)) === swap.value(place, this.#valueAt(place));
+    const keepsValue = (column: Column): boolean =>
+      this.#reads.has(swap.column(column)) &&
+      this.#valueAt(swap.column(column)) === swap.value(column, this.#valueAt(column));
     return (
       this.#call.isFixedBy(swap.renaming) &&
       [...this.#reads].every(keepsValue) &&
@@ -99,6 +104,6 @@ class RenamingTest<Leaf> {
     const pair = this.#renamings.of(to);
     const renamed = this.#call.evaluateRenamed(pair.forth.renaming, renamedValueAt(pair, this.#valueAt));
     if (this.#call.describe(renamed, pair.back) !== this.#result) throw new NotEquivariant(this.#call.name);
-    for (const place of renamed.reads) this.#reads.add(pair.back.place(place));
+    for (const column of renamed.reads) this.#reads.add(pair.back.column(column));
   }
 }

@@ -1,12 +1,14 @@
 /**
- * Lemma 17: a renaming that fixes the initial state and each spend of a case permutes the behaviours of the case (lemma 11). Let
- * the *image* of a gate have the same value in the model of the renamed behaviour as the gate has in that of the behaviour.
- * A clause of the solver holds in the models of all behaviours. So its image holds in them too, and the solver may add it.
+ * Lemma 17: a renaming that fixes the initial state and each budgeted step of a case permutes the behaviours of the case (lemma
+ * 11). Let the *image* of a gate have the same value in the model of the renamed behaviour as the gate has in that of the
+ * behaviour. A clause of the solver holds in the models of all behaviours. So its image holds in them too, and the solver may add
+ * it.
  *
- * The image of a move or of a last vertex is the renamed one. All other values of a model follow from these as a least fixpoint. So
- * any other gate may have an image of the same kind whose inputs are the images of its own. This file tests that for every gate.
+ * The image of a move or of a last vertex is the renamed one. All other values of a model follow from these as a least fixpoint.
+ * So any other gate may have an image of the same kind whose inputs are the images of its own. This file tests that for every
+ * gate.
  *
- * The gate of a question is a choice without an image. That keeps out the clauses of lemma 9, and all that are derived from them.
+ * The gate of a query is a choice without an image. That keeps out the clauses of lemma 9, and all that are derived from them.
  */
 import { FALSE, TRUE } from "../formula/circuit.ts";
 import type { CaseFormula } from "../formula/formula.ts";
@@ -59,21 +61,24 @@ export function gateImages(formula: CaseFormula, renamed: RenamedColumns): Int32
 
 /** Returns by vertex the renamed one; null if the graphs lack one. */
 function renamedVertices({ abstraction, vertices }: Graph, renamed: RenamedColumns): Vertex[] | null {
-  const byKey = new Map(vertices.map((vertex) => [`${vertex.core.id} ${vertex.spent}`, vertex]));
-  const images = vertices.map(({ node, core, spent }) => {
-    const values = core.values.slice();
-    for (const place of abstraction.layout.places[node])
-      values[renamed.place(place).offset] =
-        place.weakIndex < 0 ? renamed.value(place, core.values[place.offset]) : 0;
-    return byKey.get(`${abstraction.cores.intern(renamed.node(node), values).id} ${spent}`);
+  const byKey = new Map(vertices.map((vertex) => [`${vertex.projection.id} ${vertex.spent}`, vertex]));
+  const images = vertices.map(({ node, projection, spent }) => {
+    const values = projection.values.slice();
+    for (const column of abstraction.layout.columns[node])
+      values[renamed.column(column).offset] =
+        column.abstractIndex < 0 ? renamed.value(column, projection.values[column.offset]) : 0;
+    return byKey.get(`${abstraction.projections.intern(renamed.node(node), values).id} ${spent}`);
   });
   return images.every((image) => image !== undefined) ? images : null;
 }
 
-function* choicePairs({ graph, isLast, taken }: CaseFormula, vertices: readonly Vertex[]): Generator<GatePair> {
+function* choicePairs(
+  { graph, isLast, taken }: CaseFormula,
+  vertices: readonly Vertex[],
+): Generator<GatePair> {
   for (const { id } of graph.vertices) yield [isLast[id], isLast[vertices[id].id]];
   for (const { id, from, to } of graph.moves) {
-    const image = moveTo(vertices[from.id], vertices[to.id].core, to.spent);
+    const image = moveTo(vertices[from.id], vertices[to.id].projection, to.spent);
     yield [taken[id], image && taken[image.id]];
   }
 }
@@ -93,12 +98,12 @@ function* eventPairs(
     const image = steps.messageOn(renaming.slots[message.link], part);
     yield [formula.gateOfMessage(message), formula.gateOfMessage(image)];
   }
-  for (const [gate, { vertex, weakIndex, value }] of facts) {
-    const place = layout.weakPlaces[vertex.node][weakIndex];
+  for (const [gate, { vertex, abstractIndex, value }] of facts) {
+    const column = layout.abstractColumns[vertex.node][abstractIndex];
     const image = {
       vertex: vertices[vertex.id],
-      weakIndex: renamed.place(place).weakIndex,
-      value: renamed.value(place, value),
+      abstractIndex: renamed.column(column).abstractIndex,
+      value: renamed.value(column, value),
     };
     yield [gate, formula.gateOfFact(image)];
   }

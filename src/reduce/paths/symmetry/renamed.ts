@@ -1,5 +1,5 @@
 /**
- * Renames places and their values, and so lets one evaluation serve all its renamings. For example, `Timeout(n3)` is evaluated
+ * Renames columns and their values, and so lets one evaluation serve all its renamings. For example, `Timeout(n3)` is evaluated
  * as `Timeout(n1)`, with the two nodes exchanged in its input and in its result. That needs equivariance (equivariance.ts).
  */
 
@@ -8,7 +8,7 @@ import type { Engine } from "../../../engine/engine.ts";
 import type { ScalarsetMembers } from "../../../engine/symmetry/permutation.ts";
 import { Renaming } from "../../../engine/symmetry/renamings.ts";
 import { type Id, indexOfId, membersOf } from "../../../spec/values/ids.ts";
-import { BUDGETS, type RowLayout, NO_ENTRY, type Column } from "../local/layout.ts";
+import { BUDGETS, type Column, NO_ENTRY, type RowLayout } from "../local/layout.ts";
 import type { LocalNode, LocalNodes } from "../local/nodes.ts";
 import { type LocalEvaluation, type MemoizedFunction, resultOf, type ValueAt } from "../local/tree.ts";
 
@@ -18,7 +18,12 @@ export function renamedId({ model, parts }: Engine, id: Id, renaming: Renaming):
   return first < 0 ? id : membersOf(set)[renaming.to[first + indexOfId(id)]];
 }
 
-export function renamedNode(engine: Engine, nodes: LocalNodes, node: LocalNode, renaming: Renaming): LocalNode {
+export function renamedNode(
+  engine: Engine,
+  nodes: LocalNodes,
+  node: LocalNode,
+  renaming: Renaming,
+): LocalNode {
   const id = nodes.ids.at(node.index);
   return id === undefined ? node : nodes.named(renamedId(engine, id, renaming))!;
 }
@@ -26,7 +31,7 @@ export function renamedNode(engine: Engine, nodes: LocalNodes, node: LocalNode, 
 export class RenamedColumns {
   readonly renaming: Renaming;
   readonly #layout: RowLayout;
-  readonly #places = new Map<Column, Column>();
+  readonly #columns = new Map<Column, Column>();
 
   constructor(layout: RowLayout, renaming: Renaming) {
     this.#layout = layout;
@@ -38,21 +43,21 @@ export class RenamedColumns {
     return renamedNode(engine, nodes, nodes.all[index], this.renaming).index;
   }
 
-  place(place: Column): Column {
-    let renamed = this.#places.get(place);
+  column(column: Column): Column {
+    let renamed = this.#columns.get(column);
     if (renamed === undefined) {
-      renamed = place.node === BUDGETS ? place : this.#moved(place);
-      this.#places.set(place, renamed);
+      renamed = column.node === BUDGETS ? column : this.#moved(column);
+      this.#columns.set(column, renamed);
     }
     return renamed;
   }
 
   #moved({ field, slot, key, isAfter }: Column): Column {
     const layout = this.#layout;
-    const { places } = layout.storedAt(this.renaming.slots[slot])!.find((stored) => stored.field === field)!;
-    const place =
-      places[key === null ? 0 : field!.keys.indexOf(renamedId(layout.engine, key, this.renaming))];
-    return isAfter ? layout.afterStep(place) : place;
+    const { columns } = layout.storedAt(this.renaming.slots[slot])!.find((stored) => stored.field === field)!;
+    const column =
+      columns[key === null ? 0 : field!.keys.indexOf(renamedId(layout.engine, key, this.renaming))];
+    return isAfter ? layout.afterStep(column) : column;
   }
 
   value({ field, key }: Column, value: number): number {
@@ -107,7 +112,7 @@ export class ColumnRenamings {
 
 /** Returns the values of the renamed state. */
 export function renamedValueAt({ forth, back }: RenamingPair, valueAt: ValueAt): ValueAt {
-  return (place) => forth.value(place, valueAt(back.place(place)));
+  return (column) => forth.value(column, valueAt(back.column(column)));
 }
 
 /** Returns the result of the shared function on the renamed state, with its reads in the caller's names. */
@@ -117,6 +122,8 @@ export function sharedEvaluation<Leaf>(
   valueAt: ValueAt,
 ): LocalEvaluation<Leaf> {
   const reads: Column[] = [];
-  const leaf = resultOf(shared, renamedValueAt(pair, valueAt), (place) => reads.push(pair.back.place(place)));
+  const leaf = resultOf(shared, renamedValueAt(pair, valueAt), (column) =>
+    reads.push(pair.back.column(column)),
+  );
   return { reads, leaf };
 }

@@ -59,7 +59,7 @@ export const SYMMETRY_FAULTS: readonly SymmetryFault[] = [
     title: "the reads of renamings are dropped",
     edit: {
       file: "symmetry/equivariance.ts",
-      text: "this.#reads.add(pair.back.place(place))",
+      text: "this.#reads.add(pair.back.column(column))",
       replacement: "",
     },
     seeds: { "an invariant for each group": 59 },

@@ -1,25 +1,29 @@
 /**
- * The list of cases, and all that their results have shown. Each worker has an agenda, and gives it the same results in the
- * order of the cases. A job knows only the results up to its *horizon*, which is a function of its index. So neither the
+ * The list of cases, and all that their results have shown. Each worker has a worklist, and gives it the same results in the
+ * order of the cases. A job sees only the results up to an index that is a function of its own. So neither the
  * number of workers nor their timing can change a result.
  *
- * Lemma 11: the list begins with the case without spends, and grows by each spend that a case's formula allows at its end.
+ * Lemma 11: the list begins with the case without budgeted steps, and grows by each budgeted step that a case's formula allows at
+ * its end.
  */
 import { PRECISIONS, type Precision } from "../local/fields.ts";
 import type {
   BudgetCase,
-  CaseResult,
-  UnconfirmedFailure,
-  FoundViolation,
   CaseJob,
+  CaseResult,
+  FoundViolation,
   SolvedCase,
+  UnconfirmedFailure,
   UnsolvedCase,
 } from "./case.ts";
 
-/** The distance from a job to its horizon, which limits the jobs that can run at once. A short one repeats less work. */
+/**
+ * The distance from a job to the last result that it sees, which limits the jobs that can run at once. A short one repeats less
+ * work.
+ */
 const WINDOW = { first: 4, casesPerGrowth: 8, max: 64 };
 
-/** A bug often has a trace in a later case. So a weak field becomes strong only after this many cases with a suspicion. */
+/** A bug often has a trace in a later case. So an abstract field becomes concrete only after this many cases with a suspicion. */
 const SUSPECTS_MAX = 4;
 
 /** A goal, premise or action may have paths but no real trace in this many cases. */
@@ -57,29 +61,31 @@ export class Worklist {
   /** The entry at k + 1 is the knowledge after the result k. */
   readonly #knowledge: Knowledge[];
   #suspects: { readonly case: BudgetCase; readonly suspicion: UnconfirmedFailure }[] = [];
-  /** By the name of a question: the number of cases with paths but no trace. */
+  /** By the name of a query: the number of cases with paths but no trace. */
   readonly #unconfirmed = new Map<string, number>();
 
   constructor(setup: WorklistSetup) {
     this.#setup = setup;
     this.#knowledge = [{ precisions: setup.precisions, settled: setup.shown }];
     for (let start = 0; start < setup.startCount; start++)
-      this.#cases.push({ case: { start, spends: [], route: [] }, addedBy: -1 });
+      this.#cases.push({ case: { start, budgetedSteps: [], route: [] }, addedBy: -1 });
   }
 
   get caseCount(): number {
     return this.#cases.length;
   }
 
-  /** The names of the questions that have a real trace. */
+  /** The names of the queries that have a real trace. */
   get settled(): readonly string[] {
     return this.#knowledge.at(-1)!.settled;
   }
 
-  /** No behaviour with at most this many spends has a failure that is not in `violations`; -1 if that holds for none. */
+  /** No behaviour with at most this many budgeted steps has a failure that is not in `violations`; -1 if that holds for none. */
   get completeSpends(): number {
     const open = [...this.#cases.slice(this.solved.length), ...this.#suspects];
-    const sizes = (open.length > 0 ? open : this.#cases).map(({ case: { spends } }) => spends.length);
+    const sizes = (open.length > 0 ? open : this.#cases).map(
+      ({ case: { budgetedSteps } }) => budgetedSteps.length,
+    );
     return open.length > 0
       ? sizes.reduce((a, b) => Math.min(a, b)) - 1
       : sizes.reduce((a, b) => Math.max(a, b));
@@ -89,13 +95,13 @@ export class Worklist {
   jobAt(index: number): CaseJob | null {
     if (index >= this.#cases.length) return null;
     const window = Math.min(WINDOW.max, WINDOW.first + Math.floor(index / WINDOW.casesPerGrowth));
-    const horizon = Math.max(this.#cases[index].addedBy, index - window);
-    if (horizon >= this.solved.length) return null;
+    const lastVisible = Math.max(this.#cases[index].addedBy, index - window);
+    if (lastVisible >= this.solved.length) return null;
     return {
       index,
       case: this.#cases[index].case,
-      ...this.#knowledge[horizon + 1],
-      isKnown: (key) => (this.#addedBy.get(key) ?? Number.POSITIVE_INFINITY) <= horizon,
+      ...this.#knowledge[lastVisible + 1],
+      isKnown: (key) => (this.#addedBy.get(key) ?? Number.POSITIVE_INFINITY) <= lastVisible,
       workMax: this.#setup.workMax,
     };
   }
@@ -110,10 +116,14 @@ export class Worklist {
     const { case: solved } = this.#cases[index];
     this.work += result.work;
     this.vertexCount += result.vertexCount;
-    for (const { key, spend, route } of result.children) {
+    for (const { key, budgeted, route } of result.children) {
       if (this.#addedBy.has(key)) continue;
       this.#addedBy.set(key, index);
-      const child = { start: solved.start, spends: [...solved.spends, spend], route: route ?? result.route };
+      const child = {
+        start: solved.start,
+        budgetedSteps: [...solved.budgetedSteps, budgeted],
+        route: route ?? result.route,
+      };
       this.#cases.push({ case: child, addedBy: index });
     }
     this.#learnFrom(result);
@@ -148,7 +158,7 @@ export class Worklist {
       : null;
   }
 
-  /** Queues the cases with a suspicion again, with one more strong field. Returns false if that cannot help one of them. */
+  /** Queues the cases with a suspicion again, with one more concrete field. Returns false if that cannot help one of them. */
   #retrySuspects(index: number): boolean {
     const { settled, precisions } = this.#knowledge.at(-1)!;
     if (this.#suspects.length === 0) return true;
@@ -163,8 +173,8 @@ export class Worklist {
       settled.includes(suspicion.name) ? [] : suspicion.fields,
     );
     // A job that has not known of the last refinement gets that one first.
-    if (blamed.length > 0 && blamed.every((field) => precisions[field] !== "strong"))
-      this.#knowledge[index + 1] = { settled, precisions: precisions.with(Math.min(...blamed), "strong") };
+    if (blamed.length > 0 && blamed.every((field) => precisions[field] !== "concrete"))
+      this.#knowledge[index + 1] = { settled, precisions: precisions.with(Math.min(...blamed), "concrete") };
     for (const { case: again } of this.#suspects.splice(0)) this.#cases.push({ case: again, addedBy: index });
     return true;
   }

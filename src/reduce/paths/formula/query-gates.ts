@@ -1,5 +1,5 @@
 /**
- * Lemma 10: cut a behaviour where it first answers a question. Then all nodes are at their last vertices at the same moment,
+ * Lemma 10: cut a behaviour where it first answers a query. Then all nodes are at their last vertices at the same moment,
  * and each budget has the case's rest. So a predicate may read all nodes there. A step property fails on a move that is taken,
  * and an action throws in a step that is offered at the end.
  */
@@ -10,9 +10,9 @@ import type { Renaming } from "../../../engine/symmetry/renamings.ts";
 import type { Vertex } from "../graph/graph.ts";
 import type { PredicateValue } from "../local/answers.ts";
 import { BUDGETS, type Column } from "../local/layout.ts";
-import { type TreeBranch, type MemoizedFunction, resultOf } from "../local/tree.ts";
+import { type MemoizedFunction, resultOf, type TreeBranch } from "../local/tree.ts";
 import { Unfit } from "../obstacles.ts";
-import type { CaseQuery } from "../questions.ts";
+import type { CaseQuery } from "../queries.ts";
 import type { Literal } from "../sat/cnf.ts";
 import { COST, type WorkMeter } from "../work.ts";
 import { FALSE, TRUE } from "./circuit.ts";
@@ -46,17 +46,17 @@ export class QueryGates {
   }
 
   /** Returns a gate that is true in the model of each behaviour which ends with the answer "yes", up to a symmetry. */
-  of(question: CaseQuery): Literal {
+  of(query: CaseQuery): Literal {
     const formula = this.#formula;
-    switch (question.about) {
+    switch (query.about) {
       case "error":
-        return formula.someOffer(formula.graph.errors.get(question.action) ?? []);
+        return formula.someEnabled(formula.graph.errors.get(query.action) ?? []);
       case "enabled":
-        return formula.someOffer(formula.graph.watched.get(question.action)!);
+        return formula.someEnabled(formula.graph.watched.get(query.action)!);
       case "state":
-        return this.#someInstance(question.check, (test) => this.#endsWith(test, question.answers));
+        return this.#someInstance(query.check, (test) => this.#endsWith(test, query.answers));
       case "step":
-        return this.#someInstance(question.check, (test) => this.#failsOnMove(test, question.check));
+        return this.#someInstance(query.check, (test) => this.#failsOnMove(test, query.check));
     }
   }
 
@@ -74,7 +74,7 @@ export class QueryGates {
     if (this.#allEnds.some(({ vertices }) => vertices.length === 0)) return FALSE;
     const ends = this.#allEnds.slice();
     const valueAt = ({ node, offset }: Column): number =>
-      node === BUDGETS ? graph.spends.rests[offset] : ends[node].vertices[0].core.values[offset];
+      node === BUDGETS ? graph.budgetedSteps.rests[offset] : ends[node].vertices[0].projection.values[offset];
     // The leaves that differ only in the node which was read last share a gate.
     const lastsByOthers = new Map<Literal, Literal[]>();
     const visit = (branch: TreeBranch<PredicateValue>, lastNode: number): void => {
@@ -110,16 +110,18 @@ export class QueryGates {
   /** An instance of a step property must read only one node, and hold on the steps of all others. */
   #failsOnMove(test: MemoizedFunction<PredicateValue>, check: Check): Literal {
     const formula = this.#formula;
-    const { nodes, abstraction, spends } = formula.graph;
+    const { nodes, abstraction, budgetedSteps } = formula.graph;
     const initialValueAt = ({ node, offset }: Column): number =>
-      node === BUDGETS ? spends.amounts[offset] : nodes[node].vertices[0].core.values[offset];
+      node === BUDGETS ? budgetedSteps.amounts[offset] : nodes[node].vertices[0].projection.values[offset];
     resultOf(test, initialValueAt);
     const node = Math.max(0, test.root.read?.node ?? 0);
     const holds = (from: Vertex, to: Vertex): boolean => {
-      const valueAt = (place: Column): number =>
-        place.node === node ? (place.isAfter ? to : from).core.values[place.offset] : initialValueAt(place);
-      const onRead = (place: Column): void => {
-        if (place.node !== node)
+      const valueAt = (column: Column): number =>
+        column.node === node
+          ? (column.isAfter ? to : from).projection.values[column.offset]
+          : initialValueAt(column);
+      const onRead = (column: Column): void => {
+        if (column.node !== node)
           throw new Unfit(
             `the step property ${check.name} reads a budget or several nodes`,
             "Give it a parameter for the node",
@@ -149,7 +151,7 @@ export class QueryGates {
 
 function partsOf(ends: Ends, offset: number): readonly Ends[] {
   return cached(ends.parts, offset, () => {
-    const parts = groups(ends.vertices, ({ core }) => core.values[offset]);
+    const parts = groups(ends.vertices, ({ projection }) => projection.values[offset]);
     return parts.length === 1
       ? [ends]
       : parts.map((vertices) => ({ vertices, parts: new Map(), gate: null }));

@@ -1,6 +1,7 @@
 /**
  * Lemma 8: in a real behaviour, the first gate of any set to become true has its cause outside the set. A model may instead
- * support itself in a circle, as when two messages are each sent in answer to the other. These clauses exclude such a circle.
+ * support itself in a circle, as when two messages are each sent in answer to the other. The gates of such a circle are an
+ * *unfounded set*, and these clauses exclude it.
  * Source: the loop formulas of Lin, Zhao, "ASSAT: computing answer sets of a logic program by SAT solvers", AIJ 157, 2004.
  */
 import { type Literal, not } from "../sat/cnf.ts";
@@ -11,13 +12,13 @@ import { type Circuit, isSupported } from "./circuit.ts";
 const LITERALS_MAX = 5000;
 
 /** Returns clauses that exclude the solver's model. `from` is a gate that is true in it, but has no support. */
-export function clausesAgainstCircle(
+export function loopFormulas(
   circuit: Circuit,
   solver: SatSolver,
   support: Int32Array,
   from: Literal,
 ): Literal[][] {
-  const circle = circleBelow(from, (gate) => {
+  const unfounded = unfoundedSetBelow(from, (gate) => {
     const open = circuit
       .inputsOf(gate)
       .filter((input) => solver.isTrue(input) && !isSupported(support, input));
@@ -25,8 +26,8 @@ export function clausesAgainstCircle(
     return circuit.isOr(gate) ? open : open.subarray(0, 1);
   });
   // An input is no cause if it cannot become true before a gate of the circle, whatever the paths are.
-  const possible = circuit.support((gate) => !circle.has(gate) && !solver.isNever(gate));
-  const alternatives = [...circle].filter((gate) => circuit.isOr(gate));
+  const possible = circuit.support((gate) => !unfounded.has(gate) && !solver.isNever(gate));
+  const alternatives = [...unfounded].filter((gate) => circuit.isOr(gate));
   const outside = new Set(
     alternatives.flatMap((gate) =>
       [...circuit.inputsOf(gate)].filter((input) => isSupported(possible, input)),
@@ -34,7 +35,7 @@ export function clausesAgainstCircle(
   );
   const { starts } = circuit.users;
   const userCount = (gate: Literal): number => starts[(gate >> 1) + 1] - starts[gate >> 1];
-  return (alternatives.length > 0 ? alternatives : [...circle])
+  return (alternatives.length > 0 ? alternatives : [...unfounded])
     .sort((a, b) => userCount(b) - userCount(a))
     .slice(0, 1 + LITERALS_MAX / (outside.size + 1))
     .map((gate) => [not(gate), ...outside]);
@@ -44,7 +45,7 @@ export function clausesAgainstCircle(
  * Returns a strongly connected set of gates that `from` reaches, and that contains all `next` of its members. It is the first
  * component that Tarjan's algorithm completes, so no gate has left the stack before it.
  */
-function circleBelow(from: Literal, next: (gate: Literal) => Int32Array): Set<Literal> {
+function unfoundedSetBelow(from: Literal, next: (gate: Literal) => Int32Array): Set<Literal> {
   const numbers = new Map<Literal, number>();
   const enter = (gate: Literal) => {
     const number = numbers.size;

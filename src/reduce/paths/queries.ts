@@ -1,11 +1,11 @@
-/** The questions that the search asks about each case. */
+/** The queries that the search asks about each case. */
 import type { Engine } from "../../engine/engine.ts";
 import type { Check } from "../../engine/properties/check.ts";
 import { failureOfAction } from "../../search/finding-names.ts";
 import type { PredicateValue } from "./local/answers.ts";
 
 export type CaseQuery = {
-  /** A failure has the name of its finding. No two questions have the same name. */
+  /** A failure has the name of its finding. No two queries have the same name. */
   readonly name: string;
   /**
    * A "failure" with a real trace is a violation. "evidence" is something that the report may claim only with a real trace.
@@ -18,8 +18,8 @@ export type CaseQuery = {
   | { readonly about: "error" | "enabled"; readonly action: number }
 );
 
-/** Returns the questions in the order of their roles. */
-export function questionsOf({ model, checks }: Engine): CaseQuery[] {
+/** Returns the queries in the order of their roles. */
+export function queriesOf({ model, checks }: Engine): CaseQuery[] {
   const active = checks.all.filter((check) => check.active);
   const ofKinds = (...kinds: readonly Check["kind"][]): Check[] =>
     active.filter(({ kind }) => kinds.includes(kind));
