@@ -35,7 +35,15 @@ export function wrapObjectOf(
   const name = JSON.stringify(propertyName(node) ?? module.textOf(node.property));
   edits.wrap(object, `${RUNTIME}.${hook}(${RUNTIME}.linked(`, `, ${base}, ${name})${end}`);
   edits.wrap(link.object, `(${base} = (`, "))");
-  edits.append(`var ${base};`);
+  declareTemporary(module, base);
+}
+
+/**
+ * Declares a variable of the module for inserted code. It is emptied after the job: Node.js never unloads a module, and
+ * a proxy in the variable would keep the memory of the whole search, so that the thread could take no further job.
+ */
+export function declareTemporary({ edits }: ParsedModule, name: string): void {
+  edits.append(`var ${name}; ${RUNTIME}.afterJob(() => { ${name} = null; });`);
 }
 
 export function isWritten(module: ParsedModule, node: SyntaxNode): boolean {

@@ -3,7 +3,7 @@
  * `length` or `[k]` of a collection, and a method that is not called. A read that expects a missing member is exempt.
  */
 import { cached } from "../../base/maps.ts";
-import { isWritten, RUNTIME, tokenAfter, wrapObjectOf } from "./hooks.ts";
+import { declareTemporary, isWritten, RUNTIME, tokenAfter, wrapObjectOf } from "./hooks.ts";
 import { keyName, type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
 import { hasPart, innerOf, isFunction, type NodeOf, type SyntaxNode } from "./syntax.ts";
@@ -56,7 +56,7 @@ export const members: Rule = (module) => {
         module.edits.wrap(field, `[${RUNTIME}.SELF]: ${owner}, `, check);
       }
     },
-    finish: () => module.edits.append(`var ${OBJECT};`),
+    finish: () => declareTemporary(module, OBJECT),
   };
 };
 

@@ -2,7 +2,9 @@
  * Makes a bundle report each change to a variable or object that may be older than the current evaluation. Syntax
  * cannot distinguish a memo in a closure from a local accumulator, so sanitizer/outer-changes.ts decides at run time.
  */
+
 import { OUTER_CHANGES } from "../outer-changes.ts";
+import { declareTemporary } from "./hooks.ts";
 import { type ParsedModule, propertyName, type Variable } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
 import {
@@ -114,7 +116,7 @@ export const watchChanges: Rule = (module) => {
   function hold(node: SyntaxNode): string {
     const name = `__held${heldCount++}`;
     edits.wrap(node, `(${name} = (`, "))");
-    edits.append(`var ${name};`);
+    declareTemporary(module, name);
     return name;
   }
 

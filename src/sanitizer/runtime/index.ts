@@ -3,6 +3,7 @@
  * it installs the guards that must be in place before the spec loads.
  */
 import { createRequire, syncBuiltinESMExports } from "node:module";
+import { specScope } from "../../base/spec-scope.ts";
 import { currentAttempt, identical, isValue } from "../../engine/identity/comparisons.ts";
 import { haveSameContent, isCompound, isObject } from "../../engine/identity/same.ts";
 import { RuleError } from "../../spec/errors.ts";
@@ -35,6 +36,11 @@ refuseMistakenKeys(() => currentAttempt() !== null || isLoading());
 refuseUnknownFields();
 watchLiterals();
 watchOrderReads();
+
+/** Calls `undo` when the thread has finished its job on this spec. */
+export function afterJob(undo: () => void): void {
+  specScope.defer(undo);
+}
 
 const objectsAreIdentical = (a: unknown, b: unknown): boolean => identical(a, b) || refuseDifference(a, b);
 

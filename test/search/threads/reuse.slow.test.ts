@@ -115,6 +115,19 @@ test("a syntax error is reported while an idle thread ends", () => {
   expect(report.thrown).toContain("Expected identifier");
 });
 
+test("a thread takes another job after the spec has read a field of a record", () => {
+  const model = `const server = m.cell("server", Record({ term: 0 }, "Server")());
+    m.action("Tick", (s) => s.get(server).term < 1 && s.update(server, (me) => me.set("term", 1)));`;
+  const reading = scratch.write(
+    "reading.ts",
+    specText({ before: 'import { Record } from "immutable";', model }),
+  );
+  const called = inOneProcess([[reading], [reading], [reading], [reading]]);
+  expect(called.map(({ report }) => report.verdict)).toEqual(["holds", "holds", "holds", "holds"]);
+  // On a busy machine, a thread may take too long to clean up.
+  expect(called.at(-1)!.startCount).toBeLessThanOrEqual(2);
+});
+
 test("a spec with a timer is the last of its thread", () => {
   const called = inOneProcess([[spec("setInterval(() => {}, 50).unref();")], PLAIN]);
   expect(called.map(({ startCount }) => startCount)).toEqual([1, 2]);
