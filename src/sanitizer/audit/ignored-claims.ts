@@ -71,6 +71,7 @@ export class IgnoredClaims {
     const { parts, ignored } = this.#engine;
     const { choices } = this.#observations;
     const { message, link } = one;
+    const asksAlwaysTaken = one.waiting.some(({ withFaults }) => withFaults);
     // For each mask of fields that a delivery has read: the values of these fields for which the delivery did nothing.
     const noEffect = new Map<number, Set<number>>();
     const project = (looked: number, value: number): number =>
@@ -82,7 +83,7 @@ export class IgnoredClaims {
       if (!isIgnored) return { delivery: null, seen: asked };
       for (const [looked, projections] of noEffect)
         if (projections.has(project(looked, value))) return { delivery: null, seen: asked | looked };
-      const delivery = tryDelivery(link.slot, message, receiver, value);
+      const delivery = tryDelivery({ link: link.slot, message, receiver, value, asksAlwaysTaken });
       if (!delivery.isTaken) this.untaken.add(link.network.ordinal);
       if (wrongWith(delivery, one) === null)
         cached(noEffect, delivery.seen, () => new Set()).add(project(delivery.seen, value));

@@ -8,7 +8,7 @@
  *
  * A node that is down or cut off receives nothing, so the effect of a delivery is tested without these faults. A second
  * question is whether some action consumes the message, because other actions may wait until the message is gone. That
- * is tested both with and without the faults.
+ * is tested without the faults, and also with them if something waits for the message during a fault (ignored-sent.ts).
  */
 
 import type { Engine } from "../../engine/engine.ts";
@@ -28,7 +28,7 @@ export interface TriedDelivery {
   readonly seen: number;
   /** Whether an action consumes the message in every state in which no fault prevents the delivery. */
   readonly isTaken: boolean;
-  /** Whether an action consumes the message even while nodes are down or links are cut. */
+  /** Whether an action consumes the message even while nodes are down or links are cut. False if that was not asked. */
   readonly isAlwaysTaken: boolean;
   /** The slots of other variables on which the effect depends, each with the id of its value. */
   readonly where: readonly (readonly [location: number, part: number])[];
@@ -43,8 +43,17 @@ interface Attempt extends PartialState {
   isTaken: boolean;
 }
 
-/** Tests the delivery of a message. `receiver` is the slot of the receiver's variable, and `value` its value's id. */
-export type TryDelivery = (link: number, message: number, receiver: number, value: number) => TriedDelivery;
+export interface AskedDelivery {
+  readonly link: number;
+  readonly message: number;
+  /** The slot of the receiver's variable, and the id of its value. */
+  readonly receiver: number;
+  readonly value: number;
+  /** Whether the caller needs `isAlwaysTaken`. That takes an evaluation for each combination of faults. */
+  readonly asksAlwaysTaken: boolean;
+}
+
+export type TryDelivery = (asked: AskedDelivery) => TriedDelivery;
 
 export function deliveryTester(engine: Engine, values: ChosenValues, state: Int32Array): TryDelivery {
   const { model, parts, transitions, ignored } = engine;
@@ -54,7 +63,7 @@ export function deliveryTester(engine: Engine, values: ChosenValues, state: Int3
   );
   return tryDelivery;
 
-  function tryDelivery(link: number, message: number, receiver: number, value: number): TriedDelivery {
+  function tryDelivery({ link, message, receiver, value, asksAlwaysTaken }: AskedDelivery): TriedDelivery {
     const ids = base.slice();
     ids[receiver] = value;
     let seen = 0;
@@ -74,7 +83,7 @@ export function deliveryTester(engine: Engine, values: ChosenValues, state: Int3
         return { effect: `${instance.action.name} ${what}`, seen, isTaken, isAlwaysTaken, where };
       }
       isTaken ||= attempt.isTaken;
-      if (!attempt.isTaken || isAlwaysTaken) continue;
+      if (!asksAlwaysTaken || !attempt.isTaken || isAlwaysTaken) continue;
       isAlwaysTaken = instance.action.withoutFaults === undefined;
       if (isAlwaysTaken) continue;
       const withFaults = { ...start, instance, seen, ids: ids.slice(), chosen: new Map<number, number>() };
