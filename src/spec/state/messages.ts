@@ -5,7 +5,7 @@ import { Scoped } from "../scoped.ts";
 import { Unordered } from "../values/unordered.ts";
 import { isPlainObject, isValueObject, value } from "../values/value.ts";
 import type { StateVariable } from "./state-variable.ts";
-import { joinedUncertain } from "./uncertain-link.ts";
+import { isUncertain, joinedUncertain } from "./uncertain-link.ts";
 import type { Addressed } from "./variables.ts";
 
 /** A message, or several that go out together. */
@@ -39,27 +39,23 @@ export function locateMessage(variable: StateVariable, message: Addressed): numb
  * `send` does. Without this, a look-up with a literal would compile, but never find a message.
  */
 export function findingLiterals<C extends object>(messages: C, lookUps: readonly (keyof C & string)[]): C {
-  const known = finding.get(messages);
-  // Each call returns a new object, so that `===` does not depend on which values a worker has cached.
-  if (known !== undefined) return Object.create(known) as C;
-  const find =
-    (name: keyof C) =>
-    (message: unknown, ...rest: readonly unknown[]) => {
-      const wanted = asValue(message);
-      const found = (messages[name] as (...given: unknown[]) => unknown)(wanted, ...rest);
-      if (found === false || found === undefined || found === -1) refuseUndefinedField(messages, wanted);
-      return found;
-    };
-  const made = Object.create(
-    messages,
-    Object.fromEntries(lookUps.map((name) => [name, { value: find(name) }])),
-  ) as C;
-  finding.set(messages, made);
-  return Object.create(made) as C;
+  // Each call returns a new object, so that `===` does not depend on which values a worker has cached. It is a copy,
+  // because a collection that serves as a prototype gets a hidden class of its own, which slows down all of Immutable.js.
+  const made = isUncertain(messages)
+    ? Object.create(messages)
+    : Object.assign(Object.create(Object.getPrototypeOf(messages)), messages);
+  for (const name of lookUps) Object.defineProperty(made, name, { value: findingIn(messages, name) });
+  return made;
 }
 
-/** Caches the wrappers that `findingLiterals` builds, because links are read often and new prototypes are slow. */
-const finding = new WeakMap<object, object>();
+function findingIn<C extends object>(messages: C, name: keyof C) {
+  return (message: unknown, ...rest: readonly unknown[]): unknown => {
+    const wanted = asValue(message);
+    const found = (messages[name] as (...given: unknown[]) => unknown)(wanted, ...rest);
+    if (found === false || found === undefined || found === -1) refuseUndefinedField(messages, wanted);
+    return found;
+  };
+}
 
 /** Refuses a look-up that fails only because `{ type: "Ask", term: undefined }` differs from `{ type: "Ask" }`. */
 function refuseUndefinedField(messages: object, wanted: unknown): void {

@@ -90,6 +90,7 @@ export class StateVariable {
   /** The slot of the first owner. The other owners follow in the order of their ids. */
   readonly firstSlot: number;
   readonly slotCount: number;
+  readonly slots: readonly number[];
   readonly initial: (owners: readonly Id[]) => unknown;
   /** Fields that survive a crash. */
   readonly persistent: readonly string[];
@@ -139,6 +140,7 @@ export class StateVariable {
     this.ordinal = ordinal;
     this.firstSlot = firstSlot;
     this.slotCount = options.owners.reduce((n, set) => n * set.size, 1);
+    this.slots = Array.from({ length: this.slotCount }, (_, offset) => firstSlot + offset);
     this.initial = options.initial;
     const { persistent } = options;
     this.persistent = typeof persistent === "object" ? persistent : [];
@@ -157,10 +159,6 @@ export class StateVariable {
     this.isBucket = this.partOf !== null && this.rules !== null;
     this.#append = options.append ?? null;
     this.#starts = options.starts ?? ((owners) => [options.initial(owners)]);
-  }
-
-  get slots(): number[] {
-    return Array.from({ length: this.slotCount }, (_, offset) => this.firstSlot + offset);
   }
 
   /** Whether the operation `record` applies: the variable is a history, or has an `m.change`. */
