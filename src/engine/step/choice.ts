@@ -63,10 +63,10 @@ export function stepChoice(
 /** Returns the steps that may have the same text. A replay on a real library also has those that a guided search disables. */
 function rivalsOf(
   stepper: Stepper,
-  { from, instance }: Pick<Successor, "from" | "instance">,
+  { from, instance, text }: Pick<Successor, "from" | "instance" | "text">,
 ): readonly Successor[] {
   const hooks = stepper.model.driverHooks;
-  if (hooks === null) return stepper.expand(from).successors;
+  if (hooks === null) return stepper.stepsWithText(from, text);
   return hooks.unconfined(() =>
     messagesFor(instance, readerOf(from)).flatMap(
       (message) => stepper.expandBy(instance, message, from).successors,

@@ -160,15 +160,13 @@ export class Stepper {
     at: number,
     onGiven: (step: Successor, at: number) => void,
   ): Parts[] {
-    const names = new Set<string>();
     const made = from.flatMap((parts) => {
-      const { successors } = this.expand(parts);
-      for (const { text } of successors) names.add(text);
-      const taken = successors.filter(({ text }) => text === step);
+      const taken = this.stepsWithText(parts, step);
       for (const one of taken) onGiven(one, at);
       return [...new Map(taken.map((one) => [this.keyOf(one.parts), one.parts])).values()];
     });
     if (made.length > 0) return made;
+    const names = new Set(from.flatMap((parts) => this.expand(parts).successors.map(({ text }) => text)));
     throw new SpecError(
       `m.startAfter(): step ${at + 1}, ${step}, is not enabled${didYouMean(step, [...names])}`,
     );
@@ -176,11 +174,23 @@ export class Stepper {
 
   /** Returns all steps from a state. Throws a RuleError if the spec does something forbidden. */
   expand(parts: Parts): StateExpansion {
+    return this.#expandOnly(this.instances, parts);
+  }
+
+  /** Returns the steps from a state that have this text. It evaluates only the actions that can give the text. */
+  stepsWithText(parts: Parts, wanted: string): Successor[] {
+    const instances = this.instances.filter(
+      ({ action }) => action.call !== undefined || wanted.startsWith(action.name),
+    );
+    return this.#expandOnly(instances, parts).successors.filter(({ text }) => text === wanted);
+  }
+
+  #expandOnly(instances: readonly Instance[], parts: Parts): StateExpansion {
     const successors: Successor[] = [];
     const errors: StepError[] = [];
     const refused: Refused[] = [];
     let cut = false;
-    for (const instance of this.instances)
+    for (const instance of instances)
       for (const message of messagesFor(instance, readerOf(parts))) {
         const made = this.expandBy(instance, message, parts);
         successors.push(...made.successors);
