@@ -109,8 +109,8 @@ export async function reload(path: ChoiceSequence): Promise<{ opened: ReplOpenin
   return { opened: use(next, carried.path), remark: carried.told };
 }
 
-export function describe(path: ChoiceSequence): StateAnswer {
-  return asked(() => model!.session.describe(path));
+export function describe(path: ChoiceSequence, from = 0): StateAnswer {
+  return asked(() => model!.session.describe(path, from));
 }
 
 export function isOutdated(): boolean {

@@ -264,7 +264,7 @@ export class ReplSession {
     let news: string[] = [];
     for (let length = this.#here.path.length + 1; length <= path.length; length++) {
       const before = this.#here;
-      await this.#moveTo(path.slice(0, length));
+      await this.#extendTo(path.slice(0, length));
       const separated = news.length > 0 ? [""] : [];
       news = this.#texts().news(this.#here, before.steps.length === 0 ? null : before);
       await this.#say([...separated, ...this.#texts().lastStep(this.#here), ...news]);
@@ -288,6 +288,13 @@ export class ReplSession {
 
   async #moveTo(path: ChoiceSequence): Promise<void> {
     this.#here = await this.#thread.call("describe", path);
+  }
+
+  /** Like `#moveTo`, for a path that extends the current one. The thread sends only the new steps. */
+  async #extendTo(path: ChoiceSequence): Promise<void> {
+    const { steps } = this.#here;
+    const answer = await this.#thread.call("describe", path, steps.length);
+    this.#here = { ...answer, from: 0, steps: [...steps, ...answer.steps] };
   }
 
   async #offer(): Promise<void> {
