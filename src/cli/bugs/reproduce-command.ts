@@ -7,8 +7,9 @@
 import { EXIT, wrongOption } from "../../base/errors.ts";
 import { interrupted, interruptible } from "../../base/os/interrupt.ts";
 import { plural } from "../../base/text/layout.ts";
+import type { RecordedCheck } from "../../changes/gate/config.ts";
 import type { CommandArguments } from "../../check/command-line/arguments.ts";
-import { resources } from "../../check/command-line/raw-options.ts";
+import { type Resources, resources } from "../../check/command-line/raw-options.ts";
 import { reportTargets, writeReports } from "../../check/command-line/report-files.ts";
 import { documentText, paint, print, printOn, width } from "../../check/command-line/terminal.ts";
 import { textOfRun } from "../../report/formats/kinds.ts";
@@ -45,7 +46,12 @@ export async function reproduceCommand(given: CommandArguments, json: boolean): 
     const recorded = recordedCheck(subject, run);
     if (interrupted.aborted) return EXIT.interrupted;
     if (!json) await printOn(`\n${runHeading(at + 1, runs.length, shows, colours, columns)}`);
-    const checked = await runRecorded(recorded, resources(given), interrupted, repairsOf(run, subject.runs));
+    const checked = await runRecorded(
+      recorded,
+      resourcesFor(recorded, given),
+      interrupted,
+      repairsOf(run, subject.runs),
+    );
     if (interrupted.aborted) return EXIT.interrupted;
     const { report } = checked;
     const differences = differencesOf(recorded, report);
@@ -69,6 +75,11 @@ export async function reproduceCommand(given: CommandArguments, json: boolean): 
   const exitCode = isAsRecorded ? EXIT.ok : EXIT.different;
   if (json) await print(documentText({ ...subject.json, runs: reports, exitCode }));
   return exitCode;
+}
+
+/** A search that is recorded as small ends before a second worker has warmed up. Its forecast cannot foresee a violation. */
+function resourcesFor({ small, simulate }: RecordedCheck, given: CommandArguments): Resources {
+  return small && !simulate ? { workers: "1", ...resources(given) } : resources(given);
 }
 
 /** Finds the published bug or pattern to reproduce. `json` is merged into the JSON document. */
