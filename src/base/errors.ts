@@ -68,6 +68,18 @@ export class InternalError extends Error {
   override readonly name = "InternalError";
 }
 
+/**
+ * Makes an error for a module's constant. It has no stack trace: that would refer to the job which has first imported
+ * the module, and keep the memory of its search.
+ */
+export function sentinelError(message: string): Error {
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = 0;
+  const error = new Error(message);
+  Error.stackTraceLimit = stackTraceLimit;
+  return error;
+}
+
 export function oneLine(text: string): string {
   return text.replace(/\s*\n\s*/g, " ").trim();
 }

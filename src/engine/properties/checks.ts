@@ -1,5 +1,6 @@
 /** Evaluates checks on states of part ids. Each instance of a check memoizes its answers in a decision tree. */
 
+import { sentinelError } from "../../base/errors.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { PropertySelection } from "../../spec/selection.ts";
@@ -36,7 +37,7 @@ function bitsOfAnswer(answer: CheckAnswer): number {
 const ANSWER = { true: -1, false: -2, error: -3 } as const;
 
 /** A placeholder for the error of a memoized evaluation that threw. To get the real error, evaluate again. */
-const THREW = new Error("a property threw an error earlier, and dscheck did not store the error's text");
+const THREW = sentinelError("a property threw an error earlier, and dscheck did not store the error's text");
 
 export interface AskedCheck {
   readonly check: Check;

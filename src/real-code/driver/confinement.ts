@@ -3,12 +3,13 @@
  * the path, and rebuild a node for each. This only removes steps, and a guided search never says that a property holds.
  */
 
+import { sentinelError } from "../../base/errors.ts";
 import type { ActionDefinition } from "../../spec/model/definitions.ts";
 import { allOf } from "../../spec/state/outcomes.ts";
 import { isId, nameOfId } from "../../spec/values/ids.ts";
 import type { LibraryStep } from "./node-graph.ts";
 
-const OFF_PATH = new Error("the command is not on the path");
+const OFF_PATH = sentinelError("the command is not on the path");
 
 export class Confinement {
   #steps: ReadonlySet<string> = new Set();

@@ -4,6 +4,7 @@
  * between these moments, so if a property reads them, the state gets one vertex for each moment.
  */
 
+import { sentinelError } from "../../base/errors.ts";
 import { EvaluationError, UnsupportedError } from "../../spec/errors.ts";
 import type { Decide, StateGraph } from "../../spec/model/formulas.ts";
 import type { OrderedFinding } from "../../spec/model/ordered.ts";
@@ -29,7 +30,7 @@ interface Lasso {
 /** Labels an edge that is no step of the spec. It leads from a vertex of a state to the vertex for its expansion. */
 const WAITING = 1;
 
-const STOPPED = new Error("bug in dscheck: a request to stop the search was not handled");
+const STOPPED = sentinelError("bug in dscheck: a request to stop the search was not handled");
 
 export class OrderedGraph {
   readonly #program: Program;

@@ -7,6 +7,7 @@
  * the fallback cell at the end. If the assumption was wrong, the evaluation is repeated with the fallback values.
  */
 
+import { sentinelError } from "../../base/errors.ts";
 import { State, type StateView } from "../../spec/state/state.ts";
 import type { Id } from "../../spec/values/ids.ts";
 import { type Assigned, Frame, KEPT, LEVEL_INDEX, type PartWatcher } from "../compile/frame.ts";
@@ -50,7 +51,7 @@ export interface StepWrites {
   readonly fallbacks: readonly unknown[] | null;
 }
 
-const FALLBACK = new Error("bug in dscheck: a value of an unexpected shape was not handled");
+const FALLBACK = sentinelError("bug in dscheck: a value of an unexpected shape was not handled");
 
 export class Access implements SplitPartReader {
   declare readonly frame: Frame;
