@@ -93,12 +93,21 @@ export class RefusedActions {
 }
 
 /** The user did not write the guard of a standard fault. Such a fault takes no step that would only spend its budget. */
-function falseGuardInWords({ isStandardFault, fault, computed }: ActionDefinition): string {
+function falseGuardInWords(action: ActionDefinition): string {
+  const { isStandardFault, fault, computed } = action;
   if (isStandardFault && fault !== null) {
     const noEffect = "this fault would change nothing in any reachable state";
     if (isRestart(fault)) return `${noEffect}, because no node would lose data`;
     return fault === "disconnect" ? `${noEffect}, because no message would be lost` : noEffect;
   }
   const orEmpty = computed.length === 0 ? "" : ", or a parameter range that depends on the state is empty";
-  return `its guard is false in every reachable state${orEmpty}`;
+  return `its guard is false in every reachable state${orFaultInWords(action)}${orEmpty}`;
+}
+
+/** A fault disables a step before its guard is evaluated, so the guard may be true in such a state. */
+function orFaultInWords({ isHindered, receive, by, bindings, computed }: ActionDefinition): string {
+  if (isHindered === undefined) return "";
+  const hasArguments = bindings.length + computed.length > 0;
+  if (receive !== null || by !== undefined || !hasArguments) return " in which no fault disables it";
+  return " in which no fault disables it (without the option by, the first node among its arguments must be up)";
 }

@@ -34,6 +34,19 @@ test("an action that is never enabled is reported with the reason", () => {
   );
 });
 
+test("a deadlock and a doubt name the option by, if a crash disables the action that removes the node", () => {
+  const spec = [fixture("removes-crashed"), "--one-model"];
+  const stuck = dscheck(spec);
+  expect(stuck.code).toBe(11);
+  expect(words(stuck.stdout)).toContain("give the action the option by, such as { by: null }.");
+  const inDoubt = dscheck([...spec, "--no-deadlock"]);
+  expect(inDoubt.code).toBe(15);
+  expect(words(inDoubt.stdout)).toContain(
+    "Action Remove is never enabled: its guard is false in every reachable state in which no fault disables it (without the option by, the first node among its arguments must be up).",
+  );
+  expect(dscheck([...spec, "--set", "byMaster=true"]).code).toBe(0);
+});
+
 test("a standard fault that is never enabled is named, but is no doubt", () => {
   const { stdout, code } = dscheck([
     fixture("nothing-to-lose"),

@@ -159,7 +159,7 @@ function caveatsOf(report: RepairReport): string[] {
     )
   )
     texts.push(
-      "A failure that both versions share was not counted. If it is the bug, the repair is wrong. Otherwise leave it out with --property or --no-deadlock of dscheck diff.",
+      "A failure that both versions share was not counted. If it is the bug, the repair is wrong. Otherwise repair it too, or leave it out: add --property NAME or --no-deadlock to this command.",
     );
   if (repaired === null && rows.some(({ unrelated }) => unrelated === OF_LOWERING.nodes))
     texts.push(
