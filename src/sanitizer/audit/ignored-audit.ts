@@ -121,7 +121,8 @@ export class IgnoredAudit {
    */
   finish(): boolean {
     const { findings, model } = this.#engine;
-    if (this.#state === null) return true;
+    // A worker that has seen no change of a receiver may still have evaluated an action that reads the network.
+    if (this.#state === null) return this.#claims.tryLooks(this.#report);
     const tryDelivery = deliveryTester(this.#engine, this.#choices, this.#state);
     const hasDeadlock = findings.violations().some(({ kind }) => kind === "deadlock");
     for (const network of new Set(model.ignores.map((rule) => rule.network))) {

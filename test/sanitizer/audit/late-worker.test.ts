@@ -2,14 +2,19 @@
 import { Worker } from "node:worker_threads";
 import { expect, test } from "vitest";
 import { Engine } from "../../../src/engine/engine.ts";
+import { IgnoredAudit } from "../../../src/sanitizer/audit/ignored-audit.ts";
+import { initialStates } from "../../../src/search/bfs/initial-states.ts";
+import type { Model } from "../../../src/spec/model/model.ts";
 import { DEFAULTS, memoryFor, modelOf } from "../../support/engine.ts";
 
-function engineOf(): Engine {
-  const model = modelOf((m) => {
-    const x = m.cell("x", 0);
-    m.cell("y", 0);
-    m.action("Set", (s) => s.set(x, 1));
-  });
+function twoCells(m: Model): void {
+  const x = m.cell("x", 0);
+  m.cell("y", 0);
+  m.action("Set", (s) => s.set(x, 1));
+}
+
+function engineOf(declare = twoCells): Engine {
+  const model = modelOf(declare);
   const engine = new Engine(model, memoryFor(model), { ...DEFAULTS, symmetry: true }, 0);
   engine.begin(1024);
   engine.refresh();
@@ -37,4 +42,30 @@ test("a loop over all ids waits for a part that another worker is still storing"
   expect(parts.storedCount(0)).toBe(id + 1);
   expect(parts.rowOf(0, id)).toBe(row);
   await other.terminate();
+});
+
+test("a worker that has seen no change of a receiver still tests the actions that read the network", () => {
+  const engine = engineOf((m) => {
+    const nodes = m.orderedIds("node", 2);
+    const [from, to] = [...nodes];
+    const round = m.perNode("round", nodes, 1);
+    const seen = m.cell("seen", false);
+    const net = m.network<{ type: "Offer"; from: typeof from; to: typeof to }>("net", nodes, { kind: "bag" });
+    m.ignore(net, round, () => true);
+    m.action("Send", (s) => s.send(net, { type: "Offer", from, to }));
+    m.action("Peek", (s) => !s.mailbox(net, to, from).isEmpty() && s.set(seen, true));
+  });
+  const { transitions } = engine;
+  const errors: string[] = [];
+  const audit = new IgnoredAudit(
+    engine,
+    ({ message }) => errors.push(message),
+    () => false,
+    false,
+  );
+  const [ids] = initialStates(engine);
+  for (const instance of transitions.instances)
+    audit.noteEvaluation(instance, -1, ids, transitions.observe(instance, -1, ids));
+  expect(audit.finish()).toBe(true);
+  expect(errors).toEqual([expect.stringContaining("Peek")]);
 });
