@@ -11,7 +11,7 @@ export const BFS = controlRange(0, {
   isTorn: 3,
   /** 1 if the main thread asks for the variables that keep growing. */
   growthWanted: 4,
-  /** The number of workers that will queue no more requests before the next barrier; see roles.ts. */
+  /** The number of workers that have no more work before the next barrier, and will queue no request; see roles.ts. */
   finished: 5,
   /** Changes when a worker that waits for a queue should look again. */
   signals: 6,

@@ -26,7 +26,7 @@ const WORKERS_PER_EVALUATOR = 3;
 const WAIT_MS = 1;
 
 /** After this many waits that have lasted WAIT_MS, a worker becomes an evaluator. */
-const WAITS_MAX = 2000;
+const WAITS_MAX = 3000;
 
 const STATES_MAX = 2048;
 
@@ -114,12 +114,20 @@ export class Roles {
     findings.delegate = this.isEvaluator ? null : this.#queueQuestion;
     space.run(pass);
     findings.delegate = null;
-    this.#serveUntil(pass, () => this.#hasEmptyQueues());
-    // Pairs with the load below. From now on this worker queues nothing.
-    Atomics.add(this.#control, BFS.finished, 1);
-    this.#signal();
-    if (this.isEvaluator)
-      this.#serveUntil(pass, () => Atomics.load(this.#control, BFS.finished) === this.#barrier.size);
+    this.#serveUntil(
+      () => this.#hasEmptyQueues(),
+      () => this.#serve(pass),
+    );
+    this.#countFinished(1);
+    // A worker waits here and not at the barrier, so that it counts the waits for the requests that others have taken.
+    this.#serveUntil(
+      () => Atomics.load(this.#control, BFS.finished) === this.#barrier.size,
+      () => {
+        this.#countFinished(-1);
+        this.#serve(pass);
+        this.#countFinished(1);
+      },
+    );
   }
 
   /** Call it in the serial section that follows `run`. */
@@ -166,22 +174,27 @@ export class Roles {
     return states.size === 0 && questions.size === 0;
   }
 
-  #serveUntil(pass: Pass, isDone: () => boolean): void {
+  get #hasStates(): boolean {
+    return !this.#isPaused && this.#all.some(({ states }) => states.size > 0);
+  }
+
+  get #hasRequests(): boolean {
+    return this.#hasStates || this.#all.some(({ questions }) => questions.size > 0);
+  }
+
+  #serveUntil(isDone: () => boolean, serve: () => void): void {
     for (;;) {
       // Read before the tests below, so that a change after them ends the wait at once.
       const signals = Atomics.load(this.#control, BFS.signals);
       if (isDone()) return;
-      if (!this.isEvaluator || !this.#serve(pass)) this.#wait(signals);
+      if (this.isEvaluator && this.#hasRequests) serve();
+      else this.#wait(signals);
     }
   }
 
-  /** Serves the queues. Returns false if they had no work. */
-  #serve(pass: Pass): boolean {
-    const hasStates = !this.#isPaused && this.#all.some(({ states }) => states.size > 0);
-    if (hasStates) this.#engine.space.run(pass);
-    if (!this.#answerQuestions() && !hasStates) return false;
-    this.#signal();
-    return true;
+  #serve(pass: Pass): void {
+    if (this.#hasStates) this.#engine.space.run(pass);
+    this.#answerQuestions();
   }
 
   #takeStates(first: number[]): void {
@@ -189,24 +202,22 @@ export class Roles {
       while (first.length < STATES_TAKEN && states.take(this.#state)) first.push(~this.#state[0]);
   }
 
-  /** Answers the questions that are waiting now. Returns whether there were any. */
-  #answerQuestions(): boolean {
+  /** Answers the questions that are waiting now. */
+  #answerQuestions(): void {
     const { checks, findings } = this.#engine;
     const question = this.#question;
-    let hasAnswered = false;
     for (const { questions } of this.#all)
       for (let left = questions.size; left > 0 && questions.take(question); left--) {
         const check = checks.all[question[QUESTION.check]];
         const after = question[QUESTION.isOfState] === 1 ? this.#before : this.#after;
         findings.checkInstances(check, [check.instances[question[QUESTION.instance]]], this.#before, after);
-        hasAnswered = true;
       }
-    return hasAnswered;
   }
 
-  /** Wakes the waiting workers early. It only saves time, because they look again after WAIT_MS anyway. */
-  #signal(): void {
-    // Pairs with the wait in `#wait`.
+  /** Changes the number of finished workers, and wakes the waiting ones. They would look again after WAIT_MS anyway. */
+  #countFinished(change: number): void {
+    // The first addition pairs with the load in `run`, and the second with the wait in `#wait`.
+    Atomics.add(this.#control, BFS.finished, change);
     Atomics.add(this.#control, BFS.signals, 1);
     Atomics.notify(this.#control, BFS.signals);
   }

@@ -37,11 +37,12 @@ function twoWorkers() {
     const setup = { memory, worker, options };
     const context = new WorkerContext(model, setup, {} as Reporter);
     Object.assign(context.phases, bfsPhases(context, setup));
-    /** Works until the barrier, as if the other worker had already queued its last request. */
+    /** Works until the barrier, as if the other worker had already finished. */
     const work = (): void => {
       context.refresh();
       memory.control[BFS.finished] = 1;
       context.phases[PHASE.explore]!.work();
+      memory.control[BFS.finished] = 1;
     };
     return { context, calls, work };
   });
@@ -112,4 +113,18 @@ test("a worker that has waited too long evaluates the spec itself", () => {
   expect(second.calls.action).toBe(1);
   expect(second.context.stats[STATS.expanded]).toBe(10);
   expect(violated()).toEqual(["NotSeven"]);
+});
+
+test("waiting for a request that the first worker has taken counts too", () => {
+  const { first, second, memory } = twoWorkers();
+  const wait = onWait(() => {
+    if (wait.mock.calls.length === 1) first.work();
+    memory.control[BFS.finished] = wait.mock.calls.length === 1 ? 0 : wait.mock.calls.length < 5000 ? 1 : 2;
+  });
+  second.work();
+  expect(second.calls.action).toBe(0);
+  wait.mockRestore();
+  second.context.enter(second.context.phases[PHASE.explore]!.next(true));
+  second.work();
+  expect(second.calls.action).toBe(1);
 });
