@@ -16,7 +16,7 @@ import {
 } from "../../../report/messages.ts";
 import { entriesByNode } from "../../../report/node-table.ts";
 import { chainOf, mostRelevant } from "./chain.ts";
-import { type Lane, type Roles, rolesOf, sharedVariables } from "./lanes.ts";
+import { type Lane, type RoleBands, rolesOf, sharedVariables } from "./lanes.ts";
 import { type MessageLabel, messageLabels } from "./message-labels.ts";
 
 /** The kind of mark that a step gets on its lane. */
@@ -39,7 +39,7 @@ export interface Diagram {
   readonly labels: readonly MessageLabel[];
   /** The ids of the messages that were overtaken: a message sent later on the same link arrived first. */
   readonly overtaken: ReadonlySet<number>;
-  readonly roles: Roles | null;
+  readonly roles: RoleBands | null;
   /** The causal chain of the failure, and its steps to show first (chain.ts). Empty if the causes are unknown. */
   readonly chain: ReadonlyMap<number, number>;
   readonly mostRelevant: ReadonlySet<number>;

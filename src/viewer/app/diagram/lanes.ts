@@ -81,7 +81,7 @@ export function changeText(change: StateChange, arrow = "→ "): string {
 const BRIEF = 14;
 
 /** The role of each node over time, such as follower or leader. */
-export interface Roles {
+export interface RoleBands {
   /** The field that holds the role, such as `server.role`. */
   readonly what: string;
   /** All roles, in order of first appearance, each with the number of its pattern and colour. 0 is a plain lane. */
@@ -107,7 +107,7 @@ export function rolesOf(
   steps: readonly TraceStep[],
   { declared }: PageHeader,
   nodes: readonly string[],
-): Roles | null {
+): RoleBands | null {
   const ids = new Set(declared.idSets.flatMap(({ members }) => members));
   const fields = new Map<string, Map<string, RoleSince[]>>();
   const refuted = new Set<string>();
@@ -132,7 +132,7 @@ export function rolesOf(
         else for (const [field, part] of Object.entries(parts)) note(`${variable}.${field}`, owner, at, part);
       }
     }
-  const found = [...fields].flatMap(([what, of]): Roles[] => {
+  const found = [...fields].flatMap(([what, of]): RoleBands[] => {
     if (refuted.has(what)) return [];
     const changes = [...of.values()];
     const inOrder = changes.flat().sort((a, b) => a.since - b.since);
@@ -141,7 +141,7 @@ export function rolesOf(
       ? [{ what, bands: bandsOf(values), of }]
       : [];
   });
-  const rank = ({ what }: Roles): number => {
+  const rank = ({ what }: RoleBands): number => {
     const at = USUAL_NAMES.indexOf(what.replace(/^.*\./, "").toLowerCase());
     return at < 0 ? USUAL_NAMES.length : at;
   };
@@ -166,6 +166,6 @@ function bandsOf(values: readonly string[]): Map<string, number> {
   return new Map(values.map((value) => [value, bands.get(value) ?? free.shift()!]));
 }
 
-export function roleAt(roles: Roles, node: string, position: number): string | null {
+export function roleAt(roles: RoleBands, node: string, position: number): string | null {
   return roles.of.get(node)?.findLast(({ since }) => since <= position)?.value ?? null;
 }
