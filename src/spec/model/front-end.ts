@@ -2,6 +2,7 @@
  * The parts of a TLA+ model besides variables, actions and properties: the printing of states, the VIEW, and temporal
  * formulas that the front end decides itself. src/tla implements these types.
  */
+import type { Place } from "../../base/place.ts";
 import type { SourceLocation } from "../call-site.ts";
 import type { GuessedMessages, Guesses } from "../front-end/guesses.ts";
 import type { PlainSteps } from "../front-end/plain-steps.ts";
@@ -69,7 +70,7 @@ export interface FrontEnd {
 /** A part of a TLA+ formula. */
 export interface Subformula {
   readonly text: string;
-  readonly location: SourceLocation;
+  readonly location: Place;
 }
 
 /** Finds the parts of formulas that a report names. A state is given as its parts, by slot. */
