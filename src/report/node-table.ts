@@ -16,7 +16,7 @@ import type { DeclaredModel } from "./run-info.ts";
 /** A value in one state. */
 export interface CellPart {
   readonly text: string;
-  /** For a record in a list: the text without the names of its fields, which `NodeRow.fields` has. */
+  /** For a record in a list: the text without the names of its fields, which `NodeTableRow.fields` has. */
   readonly brief?: string;
   /** Set if the failure read the value: the step that last wrote it. */
   readonly writtenAt?: number;
@@ -25,7 +25,7 @@ export interface CellPart {
 /** Two parts are the values before and after the last step. A cell beyond the end of a list has none. */
 export type TableCell = readonly CellPart[];
 
-export interface NodeRow {
+export interface NodeTableRow {
   /** A field such as `log`, or a part of the row above such as `[2]`. */
   readonly label: string;
   /** 0 for a field, and 1 or more for its parts. */
@@ -44,7 +44,7 @@ export interface NodeTable {
   /** The variable, if all rows are its fields. Otherwise empty. */
   readonly variable: string;
   readonly nodes: readonly string[];
-  readonly rows: readonly NodeRow[];
+  readonly rows: readonly NodeTableRow[];
 }
 
 type Ended = Pick<Violation, "kind" | "reads" | "trace">;
@@ -109,7 +109,7 @@ function isOfNodes({ role, owners }: Variable): boolean {
   return owners.length === 1 && role !== "mailbox" && role !== "channel";
 }
 
-function isNarrow({ cells }: NodeRow): boolean {
+function isNarrow({ cells }: NodeTableRow): boolean {
   return cells.every((parts) => parts.every(({ text, brief = text }) => brief.length <= CELL_LENGTH_MAX));
 }
 
@@ -127,7 +127,10 @@ function placeOf(read: ReadValue, variable: Variable, nodes: readonly string[]):
 }
 
 /** Lists come last, because their rows would separate the short fields. */
-function tableOf(all: readonly { field: Field; rows: NodeRow[] }[], nodes: readonly string[]): NodeTable {
+function tableOf(
+  all: readonly { field: Field; rows: NodeTableRow[] }[],
+  nodes: readonly string[],
+): NodeTable {
   const [{ field: first }] = all;
   const isOneRecord = all.every(({ field }) => field.variable === first.variable && field.name !== null);
   const rows = all
@@ -145,7 +148,7 @@ function fieldRows(
   field: Field,
   nodes: readonly string[],
   itemsMax: number,
-): NodeRow[] {
+): NodeTableRow[] {
   const states = trace.slice(kind === "step" ? -2 : -1).map(({ state }) => state[field.variable.name]);
   const values = nodes.map((node) => states.map((whole) => valueIn(whole, node, field.name)));
   const readsOf = (node: string) =>
@@ -193,7 +196,7 @@ function withWriters(cell: TableCell, reads: readonly ReadValue[]): TableCell {
 }
 
 /** `reads` has each node's read of the list in the last state, if there is one. */
-function withItemWriters(row: NodeRow, reads: readonly (ReadValue | undefined)[]): NodeRow {
+function withItemWriters(row: NodeTableRow, reads: readonly (ReadValue | undefined)[]): NodeTableRow {
   const { index, depth } = row;
   if (index === undefined || depth > 1) return row;
   const cells = row.cells.map((cell, at) => {
@@ -204,7 +207,7 @@ function withItemWriters(row: NodeRow, reads: readonly (ReadValue | undefined)[]
 }
 
 /** Returns the row of a value, followed by the rows of its items or parts. */
-function rowsOf(label: string, values: readonly Sides[], depth: number, itemsMax: number): NodeRow[] {
+function rowsOf(label: string, values: readonly Sides[], depth: number, itemsMax: number): NodeTableRow[] {
   const present = values.flat().filter((value) => value !== undefined);
   const lists = present.map(listItems);
   if (depth < DEPTH_MAX && lists.every((items) => items !== null) && lists.some(({ length }) => length > 0))
@@ -223,7 +226,7 @@ function rowsOf(label: string, values: readonly Sides[], depth: number, itemsMax
   ];
 }
 
-function wholeRow(label: string, values: readonly Sides[], depth: number): NodeRow {
+function wholeRow(label: string, values: readonly Sides[], depth: number): NodeTableRow {
   return { label, depth, cells: cellsOf(values, (value) => ({ text: format(value) })) };
 }
 
@@ -245,7 +248,7 @@ function cellsOf(values: readonly Sides[], partOf: (value: Itf) => CellPart): Ta
   });
 }
 
-function listRows(label: string, values: readonly Sides[], depth: number, itemsMax: number): NodeRow[] {
+function listRows(label: string, values: readonly Sides[], depth: number, itemsMax: number): NodeTableRow[] {
   const lists = values.map((sides) => sides.map((value) => listItems(value ?? null) ?? []));
   const fields = commonFields(lists.flat(2));
   const itemPart = (item: Itf): CellPart => {
@@ -254,7 +257,7 @@ function listRows(label: string, values: readonly Sides[], depth: number, itemsM
     return { text: format(item), brief };
   };
   const length = Math.max(...lists.flat().map((items) => items.length));
-  const items = Array.from({ length }, (_, at): NodeRow => {
+  const items = Array.from({ length }, (_, at): NodeTableRow => {
     const here = lists.map((sides) => sides.map((list) => list[at]));
     const distinct = new Set(
       here.flatMap((sides) => (sides.at(-1) === undefined ? [] : format(sides.at(-1)!))),
@@ -285,7 +288,7 @@ function commonFields(items: readonly Itf[]): string[] | null {
 }
 
 /** Keeps the rows at which the nodes begin or cease to agree, and the last row. Earlier places come first. */
-function abridged(items: readonly NodeRow[], itemsMax: number): NodeRow[] {
+function abridged(items: readonly NodeTableRow[], itemsMax: number): NodeTableRow[] {
   if (items.length <= itemsMax) return [...items];
   const patterns = items.map(({ cells }) => {
     const texts = cells.map((cell) => cell.map(({ text }) => text).join(" -> "));
@@ -295,7 +298,7 @@ function abridged(items: readonly NodeRow[], itemsMax: number): NodeRow[] {
     (at) => patterns[at] !== patterns[at - 1] || patterns[at] !== patterns[at + 1],
   );
   const kept = [...new Set([...borders.slice(0, itemsMax - 1), items.length - 1])];
-  return kept.flatMap((at, n): NodeRow[] => {
+  return kept.flatMap((at, n): NodeTableRow[] => {
     const omitted = at - (kept[n - 1] ?? -1) - 1;
     if (omitted < 2) return items.slice(at - omitted, at + 1);
     return [{ label: `(${plural(omitted, "more row")})`, depth: items[at].depth, cells: [] }, items[at]];

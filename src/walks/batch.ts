@@ -129,13 +129,13 @@ export interface WalkReport {
   /** Only the bug finder sets this, and leaves the counts at 0. */
   track?: TrackReport;
   /** It replaces an earlier candidate of the same walk. */
-  candidate?: UnconfirmedFailure;
+  candidate?: WalkFailure;
   /** The number of a walk that has ended the batch because its progress test needs more patience. */
   impatientWalk?: number;
 }
 
 /** The failure of a walk, which a search has yet to confirm. */
-export interface UnconfirmedFailure {
+export interface WalkFailure {
   /** The number of the walk or, in the bug finder, the rank of the slice. */
   readonly walk: number;
   /** Set by the bug finder. */

@@ -1,15 +1,15 @@
 /** Collects the walks that have ended a batch. Several workers may each have one, and the lowest number counts. */
-import type { UnconfirmedFailure, WalkReport } from "../../walks/batch.ts";
+import type { WalkFailure, WalkReport } from "../../walks/batch.ts";
 
 export class BatchEnds {
   /** The number of the first walk that has ended the batch; null if none has. */
   walk: number | null = null;
   /** The first candidate that would fail the simulation. It may come after `walk`. */
-  failing: UnconfirmedFailure | null = null;
-  #earliest: UnconfirmedFailure | null = null;
+  failing: WalkFailure | null = null;
+  #earliest: WalkFailure | null = null;
 
   /** The candidate of `walk`; null if that walk has only asked for more patience. */
-  get first(): UnconfirmedFailure | null {
+  get first(): WalkFailure | null {
     return this.#earliest?.walk === this.walk ? this.#earliest : null;
   }
 

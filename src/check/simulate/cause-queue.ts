@@ -1,6 +1,6 @@
 /** Confirms the failures of a continuing batch one after another, while its workers go on walking. */
 import { isDeepStrictEqual } from "node:util";
-import type { UnconfirmedFailure } from "../../walks/batch.ts";
+import type { WalkFailure } from "../../walks/batch.ts";
 import { confirm } from "./confirm.ts";
 import type { StageResult } from "./ending.ts";
 import { type Suspect, suspectOf } from "./findings.ts";
@@ -10,7 +10,7 @@ export class CauseQueue {
   readonly #state: SimulationState;
   readonly #keepsIgnored: boolean;
   /** By walk: the candidates that are being shrunk, or that wait for their confirmation. */
-  readonly #open = new Map<number, UnconfirmedFailure>();
+  readonly #open = new Map<number, WalkFailure>();
   readonly #ending = new AbortController();
   #confirmed: Promise<void> = Promise.resolve();
   #outcome: StageResult = null;
@@ -31,7 +31,7 @@ export class CauseQueue {
     return this.#outcome;
   }
 
-  add(candidate: UnconfirmedFailure): void {
+  add(candidate: WalkFailure): void {
     this.#open.set(candidate.walk, candidate);
     this.#noteOpenFailure();
     if (candidate.route !== null) this.#confirmed = this.#confirmed.then(() => this.#confirm(candidate));
@@ -47,7 +47,7 @@ export class CauseQueue {
     if (this.#error !== null) throw this.#error.thrown;
   }
 
-  async #confirm(candidate: UnconfirmedFailure): Promise<void> {
+  async #confirm(candidate: WalkFailure): Promise<void> {
     if (this.signal.aborted) return;
     const state = this.#state;
     const suspect = suspectOf(candidate, this.#keepsIgnored);

@@ -1,7 +1,7 @@
 /** Runs the bug finder (walks/finder) as a batch of the workers, and confirms its failures. */
 import type { WalkBatchKind } from "../../search/methods/search-kind.ts";
 import { isTargeted } from "../../spec/selection.ts";
-import type { UnconfirmedFailure, WalkReport } from "../../walks/batch.ts";
+import type { WalkFailure, WalkReport } from "../../walks/batch.ts";
 import { TRACKS_MAX } from "../../walks/finder/order.ts";
 import { BatchEnds } from "./batch-ends.ts";
 import { confirm } from "./confirm.ts";
@@ -63,7 +63,7 @@ async function findOnce(
 /** The walks must get their chance to find the failure that a check expects. Any other failure waits until they have ended. */
 function isUnexpected(
   { options: { expect, search }, totals }: SimulationState,
-  { failure }: UnconfirmedFailure,
+  { failure }: WalkFailure,
 ): boolean {
   if (expect?.outcome !== "violated" || search.keepGoing) return false;
   return expect.name === null ? !totals.scope.checked.includes(failure) : failure !== expect.name;
@@ -76,7 +76,7 @@ export async function confirmUnexpected(state: SimulationState): Promise<StageRe
   return unexpected && confirmCandidate(state, unexpected);
 }
 
-async function confirmCandidate(state: SimulationState, candidate: UnconfirmedFailure): Promise<StageResult> {
+async function confirmCandidate(state: SimulationState, candidate: WalkFailure): Promise<StageResult> {
   const knownCount = state.findings.names.length;
   const outcome = await confirm(state, suspectOf(candidate, state.ignoreOff !== undefined));
   if (state.findings.names.length > knownCount) state.totals.finder.foundBy = candidate.method;

@@ -2,7 +2,7 @@
 
 import type { Violation } from "../../engine/step/trace.ts";
 import type { ParameterAssignment } from "../../search/bounds/declare.ts";
-import { type Holding, holdingWith, type UnconfirmedFailure } from "../../walks/batch.ts";
+import { type Holding, holdingWith, type WalkFailure } from "../../walks/batch.ts";
 import type { CausedFailure } from "../../walks/causes/traced.ts";
 import { failureName } from "../../walks/failure-names.ts";
 import { withValues } from "../options/changes.ts";
@@ -22,7 +22,7 @@ export interface Suspect {
 }
 
 /** `keepsIgnored`: whether all walks of the candidate's batch kept the messages that `m.ignore` drops. */
-export function suspectOf({ walk, failure, route }: UnconfirmedFailure, keepsIgnored: boolean): Suspect {
+export function suspectOf({ walk, failure, route }: WalkFailure, keepsIgnored: boolean): Suspect {
   if (route === null) return { failure, key: { walk, keepsIgnored }, parameters: {} };
   return {
     failure,

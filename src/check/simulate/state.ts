@@ -4,7 +4,7 @@ import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchHooks, SearchOptions } from "../../search/options.ts";
 import type { FoundFailure, SearchResult } from "../../search/result.ts";
 import { isTargeted } from "../../spec/selection.ts";
-import { type Holding, holdingWith, type SeenHashes, type UnconfirmedFailure } from "../../walks/batch.ts";
+import { type Holding, holdingWith, type SeenHashes, type WalkFailure } from "../../walks/batch.ts";
 import { isStallName } from "../../walks/failure-names.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { SimulationFindings, type Suspect } from "./findings.ts";
@@ -70,7 +70,7 @@ export class SimulationState {
   raisesLimits = false;
   nextWalk = 0;
   /** A failure of the bug finder that is not the one which the check expects; see finder.ts. */
-  unexpected: UnconfirmedFailure | null = null;
+  unexpected: WalkFailure | null = null;
   /** See the fields of `WalkBatch` with these names. */
   readonly holding: Holding[] = [];
   readonly refuted = new Set<string>();

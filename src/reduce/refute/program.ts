@@ -25,7 +25,7 @@ import { goalsOf, guidedProgram, hashesAlong, systemFor, traceReporter } from ".
 import { BoundedPaths } from "./bounded-paths.ts";
 import { failureOfFinder } from "./finder.ts";
 import { failureOfLongWalks } from "./long-walks.ts";
-import { WorkMeter } from "./work-meter.ts";
+import { RefutationMeter } from "./work-meter.ts";
 
 /**
  * The bug finder's units of work; see work-meter.ts. A suspicion is the best sign of a mistake. A spec without rounds, or a
@@ -115,7 +115,7 @@ export class RefutingProgram {
   /** Keeps the path to a failure. With `--continue`, the rest of the work goes to the other properties. */
   #collect({ work, failureIn }: Search): void {
     const context = this.#context;
-    const meter = new WorkMeter(work);
+    const meter = new RefutationMeter(work);
     const goals = goalsOf(context.engine);
     while (this.#found.size === 0 || context.options.keepGoing) {
       const system = systemFor(context, (name) => !goals.includes(name) && !this.#found.has(name));

@@ -6,7 +6,7 @@ import { WalkWorkLimit } from "../rounds/infer/work-limit.ts";
 /** For each unit of work, the new values of the variables may have so many members. */
 const VALUES_PER_UNIT = 4;
 
-export class WorkMeter {
+export class RefutationMeter {
   readonly #unitsMax: number;
   #unitCount = 0;
   #values: WalkWorkLimit | null = null;

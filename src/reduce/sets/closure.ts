@@ -19,7 +19,7 @@ import { ABSENT, IdMap, PairMap, Rows } from "./tables.ts";
 export const CLOSURE_MAX = 20_000;
 const DEPTH_MAX = 200;
 
-export interface LocalSteps {
+export interface LocalSuccessors {
   readonly effects: readonly CallEffect[];
   /** For each effect: the local state after it. */
   readonly targets: readonly number[];
@@ -40,7 +40,7 @@ export class Closure {
   readonly #contextIds = new PairMap();
   /** By context and component. */
   readonly #actions: (readonly (readonly BoxCall[])[])[] = [];
-  readonly #steps: LocalSteps[] = [];
+  readonly #steps: LocalSuccessors[] = [];
   // These three are keyed by a local state or a set, and by a context.
   readonly #stepsIds = new PairMap();
   readonly #closed = new PairMap();
@@ -111,7 +111,7 @@ export class Closure {
   }
 
   /** Returns the steps of a local state. With the other sets of `box`, it must form reachable states. */
-  stepsOf(local: number, box: Box): LocalSteps {
+  stepsOf(local: number, box: Box): LocalSuccessors {
     const context = this.contextOf(box);
     const known = this.#stepsIds.get(local, context);
     if (known !== ABSENT) return this.#steps[known];
@@ -147,7 +147,7 @@ export class Closure {
     return writers.size === 1 ? [...writers][0] : CENTRE;
   }
 
-  #computeSteps(local: number, box: Box): LocalSteps {
+  #computeSteps(local: number, box: Box): LocalSuccessors {
     const { sets, trees, locality } = this.#space;
     const component = sets.componentOf(local);
     const narrowed = box.with(component, sets.singleton(local));

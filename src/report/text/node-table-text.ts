@@ -8,7 +8,7 @@ import { groups } from "../../base/maps.ts";
 import { hang } from "../../base/text/layout.ts";
 import { inLine, unlikeCommand } from "../../base/text/printable.ts";
 import { namesText } from "../broadcasts.ts";
-import type { NodeRow, NodeTable, TableCell } from "../node-table.ts";
+import type { NodeTable, NodeTableRow, TableCell } from "../node-table.ts";
 import type { Paint } from "./style.ts";
 
 const INDENT = "  ";
@@ -79,7 +79,7 @@ function columnOf(given: readonly string[], widthMax = Number.POSITIVE_INFINITY)
 }
 
 function labelColumn({ variable, rows }: NodeTable, isBrief: boolean): Column {
-  const labelOf = (row: NodeRow): string =>
+  const labelOf = (row: NodeTableRow): string =>
     row.cells.length === 0
       ? ""
       : INDENT.repeat(row.depth) + ((isBrief ? namedLabel(row) : null) ?? row.label);
@@ -87,7 +87,7 @@ function labelColumn({ variable, rows }: NodeTable, isBrief: boolean): Column {
 }
 
 /** Returns a label such as `log {command, term}`; null if the row has no such fields, or if the label would be long. */
-function namedLabel({ label, depth, fields }: NodeRow): string | null {
+function namedLabel({ label, depth, fields }: NodeTableRow): string | null {
   const text = `${label} ${fields}`;
   return fields !== undefined && INDENT.length * depth + text.length <= NAMED_LABEL_MAX ? text : null;
 }

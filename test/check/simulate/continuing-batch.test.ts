@@ -6,7 +6,7 @@ import type { Search } from "../../../src/check/simulate/state.ts";
 import { causesInWords } from "../../../src/report/text/findings.ts";
 import type { WorkerTask } from "../../../src/search/methods/search-kind.ts";
 import type { SearchResult } from "../../../src/search/result.ts";
-import { emptyReport, type UnconfirmedFailure } from "../../../src/walks/batch.ts";
+import { emptyReport, type WalkFailure } from "../../../src/walks/batch.ts";
 import { result, run, violation } from "../../report/results.ts";
 
 const loadedInfo = run({
@@ -17,7 +17,7 @@ const stoppedBy = (by: "sample" | "states" | "interrupt"): SearchResult =>
   result({ verdict: "stopped", stopped: { by, message: "", growing: "" } });
 
 /** Returns the shrunk failure of a walk. */
-function candidate(walk: number, failure: string, isHalfShrunk = false): UnconfirmedFailure {
+function candidate(walk: number, failure: string, isHalfShrunk = false): WalkFailure {
   const name = `${failure} at Sync`;
   const cause = { finding: name, name, ownName: name, subject: failure, site: name, needs: [] };
   const caused = { cause, failure, isWarning: false, ...(isHalfShrunk && { isHalfShrunk }) };
@@ -25,7 +25,7 @@ function candidate(walk: number, failure: string, isHalfShrunk = false): Unconfi
 }
 
 /** Runs a timed simulation whose walks report `candidates`. If it `isInterrupted`, no confirmation ends in time. */
-async function simulated(candidates: readonly UnconfirmedFailure[], isInterrupted = false) {
+async function simulated(candidates: readonly WalkFailure[], isInterrupted = false) {
   const kinds: WorkerTask[] = [];
   const foundBy = (task: WorkerTask | undefined): SearchResult => {
     if (task?.name === "sample") return stoppedBy(task.widthMax === undefined ? "states" : "sample");

@@ -1,6 +1,6 @@
 /** The nodes side by side at the end of a trace; see report/node-table.ts. */
 import { Fragment } from "preact";
-import type { NodeRow, NodeTable, TableCell } from "../../../report/node-table.ts";
+import type { NodeTable, NodeTableRow, TableCell } from "../../../report/node-table.ts";
 import { stepName } from "../../../report/notation.ts";
 import type { UiState } from "../ui-state.ts";
 import { StepLink } from "./story.tsx";
@@ -42,7 +42,7 @@ function writerLabel(ui: UiState, step: number): string {
 
 interface RowProps {
   readonly ui: UiState;
-  readonly row: NodeRow;
+  readonly row: NodeTableRow;
   readonly nodes: readonly string[];
 }
 
