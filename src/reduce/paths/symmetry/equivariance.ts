@@ -5,7 +5,8 @@
  *
  * No tree of this search gets a leaf that is not equivariant, and instances.ts tests the same for the instances themselves.
  * So an evaluation may serve its renamings (renamed.ts), a case may stand for its renamings (cases.ts), and one instance of a
- * property may stand for others (formula/query-gates.ts). None of these uses has a test of its own. If the condition fails,
+ * property may stand for others (formula/query-gates.ts). The images of learned clauses (gate-images.ts) need it too.
+ * None of these uses tests it again. If the condition fails,
  * the plan starts the search again without symmetry.
  *
  * Every evaluation is repeated under all renamings, with or without the audit. None is exempt, because a spec has too many ways
