@@ -1,5 +1,6 @@
 /** Watching changes must keep the meaning of the code. */
 import { expect, test } from "vitest";
+import { RUNTIME } from "../../../src/sanitizer/lint/hooks.ts";
 import { ParsedModule } from "../../../src/sanitizer/lint/parsed-module.ts";
 import { applyRules } from "../../../src/sanitizer/lint/rule.ts";
 import { watchChanges } from "../../../src/sanitizer/lint/watch-changes.ts";
@@ -16,7 +17,7 @@ function resultOf(code: string): unknown {
   const edited = module.edits.apply().text.replaceAll("import.meta.url", "null");
   expect(edited).toContain("(__changed(");
   try {
-    return new Function(`${edited}\nreturn run();`)();
+    return new Function(RUNTIME, `${edited}\nreturn run();`)({ afterJob() {} });
   } catch (error) {
     return (error as Error).message;
   }
