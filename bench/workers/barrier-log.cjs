@@ -9,6 +9,7 @@ const vm = require("node:vm");
 const { isMainThread, threadId } = require("node:worker_threads");
 
 const CLASS_START = "Barrier = class {";
+const HOOK = "dscheckOnBarrier";
 
 // dscheck later replaces the clocks of a worker.
 const { cpuUsage, uptime } = process;
@@ -50,12 +51,15 @@ function hookChunks() {
   const file = openSync(process.env.DSCHECK_BARRIER_LOG, "a");
   const log = (kind, seconds) =>
     writeSync(file, `${JSON.stringify({ kind, thread: threadId, seconds, wall: uptime() })}\n`);
-  const { compileFunction } = vm;
-  vm.compileFunction = (text, parameters, options) => {
-    if (!text.includes(CLASS_START)) return compileFunction(text, parameters, options);
-    const hooked = text.replace(CLASS_START, `${CLASS_START} static { onBarrier(this); }`);
-    const chunk = compileFunction(hooked, ["onBarrier", ...parameters], options);
-    return chunk.bind(undefined, (Barrier) => watchBarriers(Barrier, readClock, log));
+  globalThis[HOOK] = (Barrier) => watchBarriers(Barrier, readClock, log);
+  const hooked = (text) => text.replace(CLASS_START, `${CLASS_START} static { globalThis.${HOOK}(this); }`);
+  // Earlier revisions compile a chunk as a function.
+  const { compileFunction, Script } = vm;
+  vm.compileFunction = (text, ...rest) => compileFunction(hooked(text), ...rest);
+  vm.Script = class extends Script {
+    constructor(text, options) {
+      super(hooked(text), options);
+    }
   };
   syncBuiltinESMExports();
 }

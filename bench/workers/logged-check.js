@@ -28,7 +28,13 @@ export async function loggedCheck(tree, words, signal) {
   try {
     const log = join(directory, "barriers");
     const NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ""} --require ${JSON.stringify(HOOK)}`;
-    const env = { ...ONE_MODEL_ENVIRONMENT, NODE_OPTIONS, DSCHECK_BARRIER_LOG: log };
+    // The start cache would keep the bytecode of the hooked chunk under the key of the original.
+    const env = {
+      ...ONE_MODEL_ENVIRONMENT,
+      NODE_OPTIONS,
+      DSCHECK_BARRIER_LOG: log,
+      DSCHECK_START_CACHE: "off",
+    };
     const command = [process.execPath, "bin/dscheck.js", ...words, "--quiet"];
     const { code, output, wallSeconds, cpuSeconds } = await measuredRun(command, { cwd: tree, signal, env });
     if (code !== 0) throw new BenchError(`${words.join(" ")} exited with ${code} in ${tree}`);
