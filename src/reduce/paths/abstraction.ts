@@ -1,4 +1,5 @@
 /** The model with one choice of precisions, and the caches that are valid for it. */
+import type { Verified } from "../../sanitizer/audit/verified.ts";
 import { BudgetedStepClasses } from "./graph/budgeted-steps.ts";
 import { PredicateTrees } from "./local/answers.ts";
 import type { LocalMessage } from "./local/calls.ts";
@@ -7,6 +8,7 @@ import { RowLayout } from "./local/layout.ts";
 import { type NodeRow, projectedValues, RowTable } from "./local/rows.ts";
 import { LocalSteps } from "./local/steps.ts";
 import type { DecomposedModel } from "./subject.ts";
+import { PassedTests } from "./symmetry/passed-tests.ts";
 import { ColumnRenamings } from "./symmetry/renamed.ts";
 
 export class Abstraction {
@@ -19,11 +21,14 @@ export class Abstraction {
   readonly budgetedSteps: BudgetedStepClasses;
   readonly projections = new RowTable();
 
-  constructor(subject: DecomposedModel, precisions: readonly Precision[]) {
+  constructor(subject: DecomposedModel, precisions: readonly Precision[], passed: Verified) {
     this.subject = subject;
     this.precisions = precisions;
     this.layout = new RowLayout(subject, precisions, subject.blankState);
-    this.renamings = new ColumnRenamings(this.layout);
+    this.renamings = new ColumnRenamings(
+      this.layout,
+      new PassedTests(subject.engine.parts, passed, precisions),
+    );
     this.steps = new LocalSteps(subject, this.layout, this.renamings);
     this.answers = new PredicateTrees(subject, this.layout, this.renamings);
     this.budgetedSteps = new BudgetedStepClasses(this.layout);

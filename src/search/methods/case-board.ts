@@ -1,4 +1,5 @@
 /** The shared memory through which the workers of the search by paths claim cases and publish their results, as text. */
+import { Verified } from "../../sanitizer/audit/verified.ts";
 
 /** `claimed` counts the claims. `published` counts the results and wakes the workers. `top` counts the used bytes. */
 const HEADER = { claimed: 0, published: 1, top: 2, isClosed: 3 } as const;
@@ -10,6 +11,9 @@ const BYTES_PER_CASE = 512;
 /** Only the pages that are written take memory. */
 const BYTES_MAX = 2 ** 28;
 
+/** The cache of passed tests takes this share of the board, at its end. */
+const PASSED_SHARE = 1 / 32;
+
 /** A worker that waits looks this often whether it must stop. */
 const WAIT_MS = 50;
 
@@ -18,13 +22,17 @@ export function caseBoard(memoryBytesMax: number): SharedArrayBuffer {
 }
 
 export class CaseBoard {
+  /** The evaluations that have passed the test of equivariance. */
+  readonly passed: Verified;
   readonly #words: Int32Array;
   readonly #bytes: Buffer;
 
   constructor(buffer: SharedArrayBuffer) {
     const wordCount = HEADER_WORDS + (2 * buffer.byteLength) / BYTES_PER_CASE;
     this.#words = new Int32Array(buffer, 0, wordCount);
-    this.#bytes = Buffer.from(buffer, 4 * wordCount);
+    const passedAt = buffer.byteLength * (1 - PASSED_SHARE);
+    this.#bytes = Buffer.from(buffer, 4 * wordCount, passedAt - 4 * wordCount);
+    this.passed = new Verified(new Int32Array(buffer, passedAt));
   }
 
   /** Returns a number that no other call returns. The numbers count from 0. */

@@ -1,7 +1,8 @@
 /** The search by paths uses symmetry only if each single instance follows every renaming. Otherwise it starts again without. */
 import { List, Set } from "immutable";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import type { Model, ModelValue } from "../../../src/index.ts";
+import { PassedTests } from "../../../src/reduce/paths/symmetry/passed-tests.ts";
 import { type Explored, explore, modelOf } from "../../support/engine.ts";
 import { byPaths, whyNoSymmetry } from "./by-paths.ts";
 import { failuresIn } from "./same-findings.ts";
@@ -170,4 +171,35 @@ test("an evaluation with too many renamings gets no symmetry", () => {
     m.invariant("Whole", (s) => s.get(ring).size === 8);
   });
   expect(whyNoSymmetry(model, { audit: false })).toBe("Whole has too many renamings to test");
+});
+
+describe("a worker that knows the passed tests of another", () => {
+  /** Lets all searches from now on share their passed tests. Returns the answers that they get. */
+  function sharePassedTests(): boolean[] {
+    const keys = new globalThis.Set<string>();
+    const answers: boolean[] = [];
+    vi.spyOn(PassedTests.prototype, "add").mockImplementation((key) => void keys.add(key));
+    vi.spyOn(PassedTests.prototype, "has").mockImplementation((key) => {
+      answers.push(keys.has(key));
+      return keys.has(key);
+    });
+    onTestFinished(() => void vi.restoreAllMocks());
+    return answers;
+  }
+
+  test("skips them, and gets the same result", () => {
+    const model = () => leaseOfPairs((_, i, j) => i !== j);
+    const answers = sharePassedTests();
+    const first = byPaths(model()) as Explored;
+    expect(answers.splice(0)).not.toContain(true);
+    const second = byPaths(model()) as Explored;
+    expect(answers.filter(Boolean).length).toBeGreaterThan(answers.length / 2);
+    expect([second.violations, second.paths]).toEqual([first.violations, first.paths]);
+  });
+
+  test("still tests an evaluation that has failed there", () => {
+    const model = () => leaseOfPairs((all, i, j) => all.indexOf(i) > all.indexOf(j));
+    sharePassedTests();
+    expect([whyNoSymmetry(model()), whyNoSymmetry(model())]).toEqual([MOVE_HAS_ORDER, MOVE_HAS_ORDER]);
+  });
 });

@@ -3,6 +3,7 @@
 import { cached } from "../../../base/maps.ts";
 import { dismissSpecError } from "../../../engine/evaluation/evaluate-spec.ts";
 import { CapacityError } from "../../../engine/parts/capacity-error.ts";
+import type { Verified } from "../../../sanitizer/audit/verified.ts";
 import { initialStates } from "../../../search/bfs/initial-states.ts";
 import type { WorkerContext } from "../../../search/context.ts";
 import { SpecError } from "../../../spec/errors.ts";
@@ -39,6 +40,8 @@ export class CaseSolver {
   /** The names of the queries that have evidence before the first case. */
   readonly shown: readonly string[];
   readonly #context: WorkerContext;
+  /** See symmetry/passed-tests.ts. */
+  readonly #passed: Verified;
   readonly #mustStop: () => boolean;
   readonly #symmetries = new Map<number, CaseSymmetry>();
   /** The latest two, because a job may not yet know what an earlier case has refined. */
@@ -49,9 +52,10 @@ export class CaseSolver {
   readonly #messageKinds = new Set<string>();
   readonly #seenMessages = new WeakSet<LocalMessage>();
 
-  constructor(context: WorkerContext, mustStop: () => boolean) {
+  constructor(context: WorkerContext, passed: Verified, mustStop: () => boolean) {
     const { engine, audit } = context;
     this.#context = context;
+    this.#passed = passed;
     this.#mustStop = mustStop;
     const evaluator = new Evaluator(context, mustStop);
     const starts = initialStates(engine);
@@ -136,7 +140,10 @@ export class CaseSolver {
   #abstractionWith(precisions: readonly Precision[]): Abstraction {
     const known = this.#abstractions.find((one) => one.precisions.join() === precisions.join());
     if (known !== undefined) return known;
-    this.#abstractions = [new Abstraction(this.subject, precisions), ...this.#abstractions.slice(0, 1)];
+    this.#abstractions = [
+      new Abstraction(this.subject, precisions, this.#passed),
+      ...this.#abstractions.slice(0, 1),
+    ];
     return this.#abstractions[0];
   }
 

@@ -48,6 +48,7 @@ export class PredicateTrees {
   #callOf(check: Check, instance: CheckInstance): RenamableCall<PredicateValue> {
     return {
       name: check.name,
+      identity: `check ${check.ordinal} ${instance.ordinal}`,
       isFixedBy: (renaming) => check.renamed.of(instance, renaming) === instance,
       evaluateRenamed: (renaming, valueAt) =>
         this.#evaluate(check, check.renamed.of(instance, renaming)!, valueAt, "unaudited"),

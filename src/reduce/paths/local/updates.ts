@@ -74,6 +74,7 @@ export class Updates {
       codes.map((code) => parts.renameOperation(code, renaming, renaming.slots));
     return {
       name: `the history ${column.field!.variable.name}`,
+      identity: null,
       isFixedBy: (renaming) => codesUnder(renaming).every((code, at) => code === codes[at]),
       evaluateRenamed: (renaming, valueAt) => ({
         reads: [column],

@@ -6,6 +6,7 @@ import { BUDGETS, type Column, type RowLayout } from "../local/layout.ts";
 import type { LocalEvaluation, ValueAt } from "../local/tree.ts";
 import type { DecomposedModel } from "../subject.ts";
 import type { RenamableCall } from "./equivariance.ts";
+import { contentText } from "./passed-tests.ts";
 import type { RenamedColumns } from "./renamed.ts";
 
 export function renamedEffect(
@@ -37,6 +38,13 @@ export class ActionCall implements RenamableCall<Acted> {
     this.#layout = layout;
     this.#instance = instance;
     this.#message = message;
+  }
+
+  get identity(): string {
+    const { parts } = this.#subject.engine;
+    const { ordinal, slot } = this.#instance;
+    const message = this.#message < 0 ? "" : contentText(parts, parts.messageKindAt(slot), this.#message);
+    return `action ${ordinal} ${message}`;
   }
 
   isFixedBy(renaming: Renaming): boolean {

@@ -9,8 +9,8 @@
  * None of these uses tests it again. If the condition fails,
  * the plan starts the search again without symmetry.
  *
- * Every evaluation is repeated under all renamings, with or without the audit. None is exempt, because a spec has too many ways
- * to learn an order unnoticed: a side effect, a hash code, a lazy sequence, or a loop that stops early.
+ * Some worker repeats every evaluation under all renamings, with or without the audit. None is exempt, because a spec has too
+ * many ways to learn an order unnoticed: a side effect, a hash code, a lazy sequence, or a loop that stops early.
  */
 
 import type { ScalarsetMembers } from "../../../engine/symmetry/permutation.ts";
@@ -27,6 +27,8 @@ const RENAMINGS_MAX = 5040;
 /** An instance of an action with its message, an instance of a property, or the events that a step adds to a history. */
 export interface RenamableCall<Leaf> {
   readonly name: string;
+  /** Differs for any two calls, and is the same in all workers. If it is null, each worker tests the call itself. */
+  readonly identity: string | null;
   /** Whether the renaming leaves the arguments of the call as they are. */
   isFixedBy(renaming: Renaming): boolean;
   /** Evaluates the renamed call, without the audit. */
@@ -42,9 +44,14 @@ export function equivariant<Leaf>(
   evaluation: LocalEvaluation<Leaf>,
   valueAt: ValueAt,
 ): LocalEvaluation<Leaf> {
-  return renamings.names.order > 1
-    ? new RenamingTest(renamings, call, evaluation, valueAt).run()
-    : evaluation;
+  if (renamings.names.order <= 1) return evaluation;
+  if (call.identity === null) return new RenamingTest(renamings, call, evaluation, valueAt).run();
+  const reads = [...new Set(evaluation.reads)];
+  const key = renamings.passed.keyOf(call.identity, reads, valueAt);
+  if (renamings.passed.has(key)) return { reads, leaf: evaluation.leaf };
+  const tested = new RenamingTest(renamings, call, evaluation, valueAt).run();
+  if (tested.reads.length === reads.length) renamings.passed.add(key);
+  return tested;
 }
 
 class RenamingTest<Leaf> {

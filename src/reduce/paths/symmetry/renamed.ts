@@ -11,6 +11,7 @@ import { type Id, indexOfId, membersOf } from "../../../spec/values/ids.ts";
 import { BUDGETS, type Column, NO_ENTRY, type RowLayout } from "../local/layout.ts";
 import type { LocalNode, LocalNodes } from "../local/nodes.ts";
 import { type LocalEvaluation, type MemoizedFunction, resultOf, type ValueAt } from "../local/tree.ts";
+import type { PassedTests } from "./passed-tests.ts";
 
 export function renamedId({ model, parts }: Engine, id: Id, renaming: Renaming): Id {
   const set = model.idSets.find(({ name }) => name === id.set)!;
@@ -77,9 +78,11 @@ export interface RenamingPair {
 export class ColumnRenamings {
   readonly names: ScalarsetMembers;
   readonly layout: RowLayout;
+  readonly passed: PassedTests;
   readonly #byRank = new Map<number, RenamingPair>();
 
-  constructor(layout: RowLayout) {
+  constructor(layout: RowLayout, passed: PassedTests) {
+    this.passed = passed;
     this.names = layout.engine.parts.names;
     this.layout = layout;
   }
