@@ -223,7 +223,7 @@ describe("layers", () => {
   });
 
   test("ARCHITECTURE.md lists the layers in their order, each with its one entry file", () => {
-    const listed = read("ARCHITECTURE.md").match(/(?<=\]\()src\/[^)]+(?=\) \|$)/gm)!;
+    const listed = read("ARCHITECTURE.md").match(/(?<=\| `)src\/[^`]+(?=` \|$)/gm)!;
     const entries = LAYERS.flatMap((layer) => {
       const header = new RegExp(`Start here to read \`src/${layer}\`, which .+ This folder may not know `);
       return sources.filter((file) => file.startsWith(`src/${layer}/`) && header.test(headerOf(file)));
