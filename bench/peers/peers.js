@@ -60,6 +60,8 @@ async function contest(checker, model, { repository, cwd, runs, signal }) {
     "bin/dscheck.js",
     ...ownWords(model),
     "--no-deadlock",
+    // A model with one election never takes some actions, which is a doubt.
+    "--no-strict",
     "--workers",
     "1",
     "--quiet",

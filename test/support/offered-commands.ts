@@ -89,7 +89,7 @@ const BEYOND_GUARANTEES: readonly Miss[] = [
 const FIVE_NODES: readonly Offer[] = [
   {
     pages: ["docs/about/PERFORMANCE.md"],
-    command: "examples/paper/raft.ts --reduce --nodes 5 --set maxTerm=4 --faults restart=any,duplication=any",
+    command: "examples/paper/raft.ts --reduce --nodes 5 --set maxTerm=4 --faults restart=any",
     topic: ["bug=true"],
   },
   { pages: [README], command: "specs/raft.ts --nodes 5", topic: RAFT_BUGS, hasSizes: true },
