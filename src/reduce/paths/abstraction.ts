@@ -1,5 +1,4 @@
 /** The model with one choice of precisions, and the caches that are valid for it. */
-import type { Verified } from "../../sanitizer/audit/verified.ts";
 import { BudgetedStepClasses } from "./graph/budgeted-steps.ts";
 import { PredicateTrees } from "./local/answers.ts";
 import type { LocalMessage } from "./local/calls.ts";
@@ -8,7 +7,7 @@ import { RowLayout } from "./local/layout.ts";
 import { type NodeRow, projectedValues, RowTable } from "./local/rows.ts";
 import { LocalSteps } from "./local/steps.ts";
 import type { DecomposedModel } from "./subject.ts";
-import { PassedTests } from "./symmetry/passed-tests.ts";
+import { PassedTests, type SharedTests } from "./symmetry/passed-tests.ts";
 import { ColumnRenamings } from "./symmetry/renamed.ts";
 
 export class Abstraction {
@@ -21,7 +20,7 @@ export class Abstraction {
   readonly budgetedSteps: BudgetedStepClasses;
   readonly projections = new RowTable();
 
-  constructor(subject: DecomposedModel, precisions: readonly Precision[], passed: Verified) {
+  constructor(subject: DecomposedModel, precisions: readonly Precision[], passed: SharedTests) {
     this.subject = subject;
     this.precisions = precisions;
     this.layout = new RowLayout(subject, precisions, subject.blankState);

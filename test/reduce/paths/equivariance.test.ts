@@ -2,8 +2,11 @@
 import { List, Set } from "immutable";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import type { Model, ModelValue } from "../../../src/index.ts";
+import { PathsSearch } from "../../../src/reduce/paths/search.ts";
 import { PassedTests } from "../../../src/reduce/paths/symmetry/passed-tests.ts";
-import { type Explored, explore, modelOf } from "../../support/engine.ts";
+import { type Reporter, WorkerContext } from "../../../src/search/context.ts";
+import { CaseBoard, caseBoard } from "../../../src/search/methods/case-board.ts";
+import { type Explored, explore, memoryFor, modelOf, searchOptions } from "../../support/engine.ts";
 import { byPaths, whyNoSymmetry } from "./by-paths.ts";
 import { failuresIn } from "./same-findings.ts";
 
@@ -202,4 +205,34 @@ describe("a worker that knows the passed tests of another", () => {
     sharePassedTests();
     expect([whyNoSymmetry(model()), whyNoSymmetry(model())]).toEqual([MOVE_HAS_ORDER, MOVE_HAS_ORDER]);
   });
+});
+
+test("only the first case, whose evaluations count as work, repeats the tests that another worker has passed", () => {
+  const twoStarts = () =>
+    modelOf((m) => {
+      const nodes = m.scalarset("node", 3);
+      const count = m.perNode("count", nodes, 0);
+      const mode = m.cell("mode", 0);
+      m.initial((s) => [s.set(mode, 0), s.set(mode, 1)]);
+      m.action("Count", { i: nodes }, (s, { i }) => s.get(count, i) < 5 && s.update(count, i, (n) => n + 1));
+      m.invariant("Small", { i: nodes }, (s, { i }) => s.get(count, i) < 9);
+    });
+  /** Lets a new worker solve a case, and counts its evaluations. */
+  const evaluationsFor = (index: number, board: CaseBoard): number => {
+    const model = twoStarts();
+    const options = searchOptions({ deadlock: false, method: "paths", audit: false });
+    const context = new WorkerContext(
+      model,
+      { memory: memoryFor(model), options, worker: 0 },
+      {} as Reporter,
+    );
+    const { solver, worklist } = new PathsSearch(context, board, () => false);
+    const during = vi.spyOn(solver.subject.evaluator, "during");
+    solver.solve(worklist.jobAt(index)!);
+    return during.mock.calls.length;
+  };
+  const boards = [0, 1].map(() => new CaseBoard(caseBoard(2 ** 26)));
+  const alone = boards.map((board, index) => evaluationsFor(index, board));
+  expect(evaluationsFor(0, boards[1])).toBe(alone[0]);
+  expect(evaluationsFor(1, boards[0])).toBeLessThan(alone[1]);
 });

@@ -23,6 +23,7 @@ import { expectErasable, expectNoOutage, whyNotErasable } from "../outages.ts";
 import { type CaseQuery, queriesOf } from "../queries.ts";
 import { DecomposedModel } from "../subject.ts";
 import { CaseSymmetry } from "../symmetry/cases.ts";
+import type { SharedTests } from "../symmetry/passed-tests.ts";
 import { COST, WorkMeter } from "../work.ts";
 import type { CaseJob, CaseResult, SolvedCase, UnsolvedCase } from "./case.ts";
 import { CaseCheck } from "./case-check.ts";
@@ -40,8 +41,7 @@ export class CaseSolver {
   /** The names of the queries that have evidence before the first case. */
   readonly shown: readonly string[];
   readonly #context: WorkerContext;
-  /** See symmetry/passed-tests.ts. */
-  readonly #passed: Verified;
+  readonly #passed: SharedTests;
   readonly #mustStop: () => boolean;
   readonly #symmetries = new Map<number, CaseSymmetry>();
   /** The latest two, because a job may not yet know what an earlier case has refined. */
@@ -55,7 +55,7 @@ export class CaseSolver {
   constructor(context: WorkerContext, passed: Verified, mustStop: () => boolean) {
     const { engine, audit } = context;
     this.#context = context;
-    this.#passed = passed;
+    this.#passed = { cache: passed, maySkip: false };
     this.#mustStop = mustStop;
     const evaluator = new Evaluator(context, mustStop);
     const starts = initialStates(engine);
@@ -80,6 +80,7 @@ export class CaseSolver {
     // Only for the first case are the caches the same in any worker. So only its evaluations can count.
     const evaluations = new WorkMeter(job.workMax, this.#mustStop);
     if (job.index === 0) evaluator.onEvaluation = () => evaluations.add(COST.evaluation);
+    this.#passed.maySkip = job.index !== 0;
     try {
       const solved = this.#solveRefining(job, new WorkMeter(job.workMax, this.#mustStop));
       expectErasable(this.#context.engine.model);

@@ -26,13 +26,20 @@ function hashOf(key: string): number {
   return wideHash(fnv(key, 0x2c1b3c6d), fnv(key, 0x51ed270b));
 }
 
+/** One worker's access to the shared cache. */
+export interface SharedTests {
+  readonly cache: Verified;
+  /** False while the worker's evaluations count as work, which must not depend on the other workers. */
+  maySkip: boolean;
+}
+
 export class PassedTests {
   readonly #parts: PartStore;
-  readonly #shared: Verified;
+  readonly #shared: SharedTests;
   /** The precisions decide what a column means. */
   readonly #precisions: string;
 
-  constructor(parts: PartStore, shared: Verified, precisions: readonly Precision[]) {
+  constructor(parts: PartStore, shared: SharedTests, precisions: readonly Precision[]) {
     this.#parts = parts;
     this.#shared = shared;
     this.#precisions = precisions.join();
@@ -45,11 +52,11 @@ export class PassedTests {
   }
 
   has(key: string): boolean {
-    return this.#shared.agrees(0, hashOf(key), () => key) === true;
+    return this.#shared.maySkip && this.#shared.cache.agrees(0, hashOf(key), () => key) === true;
   }
 
   add(key: string): void {
-    this.#shared.add(0, hashOf(key), key);
+    this.#shared.cache.add(0, hashOf(key), key);
   }
 
   #textOf({ node, offset, isAfter, field, key }: Column, value: number): string {
