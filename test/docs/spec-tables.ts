@@ -1,4 +1,4 @@
-/** Generates Markdown tables for docs/protocols/SPECS.md and specs/INDEX.md. */
+/** Generates Markdown tables for docs/protocols/SPECS.md and specs/LIST.md. */
 
 import patterns from "../../specs/patterns/index.ts";
 

@@ -124,7 +124,7 @@ test("the tarball holds the command, the specs, the documents and package.json, 
   expect(packed.filter((file) => file.startsWith("bin/")).sort()).toEqual(["bin/dscheck.js", "bin/java"]);
   expect(packed.filter((file) => file.startsWith("specs/") && !file.endsWith(".ts")).sort()).toEqual([
     "specs/GUARDS.md",
-    "specs/INDEX.md",
+    "specs/LIST.md",
     "specs/README.md",
     "specs/first/stale-write.yaml",
     "specs/manifest/originals.json",
