@@ -22,6 +22,8 @@ export function comparable(output, code) {
   try {
     report = JSON.parse(output, (name, value) => {
       if (typeof value === "string") return value.replace(PLACE, "PLACE");
+      // A simulation also reports when it last found something new.
+      if (name === "lastNew" && value !== null) return { ...value, seconds: 0 };
       return name === "location" && value !== null ? "PLACE" : value;
     });
   } catch {
