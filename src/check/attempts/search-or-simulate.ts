@@ -67,8 +67,7 @@ export async function searchOrSimulate(
     };
     const last = await runAttempts(
       unloadedSpec({ ...spec, options: given }),
-      // The front end for TLA+ splits variables in its own way.
-      isTla(path) ? search : { ...search, splitFrom: SPLIT_FROM },
+      mayRestartToSplit(path, given) ? { ...search, splitFrom: SPLIT_FROM } : search,
       // All attempts share one start time, so that they share the time limit.
       { startedAt: performance.now(), ...ownHooks, ...saving.hooks, onObserved: notebook.add, onLoaded },
       searchOnce,
@@ -94,6 +93,14 @@ export async function searchOrSimulate(
   const hasTime = found.seconds < (options.search.secondsMax ?? Infinity);
   const objection = hasTime && found.violations.length === 0 ? objectionOfError(found) : null;
   return { ...simulated, found: withRefusal(found), plan, objection, notebook, watched };
+}
+
+/**
+ * The front end for TLA+ splits variables in its own way. A search that another release began must keep its stored states,
+ * although that release may not have split what this one would.
+ */
+function mayRestartToSplit(path: string, { begunIn }: CheckedOptions): boolean {
+  return !isTla(path) && begunIn === undefined;
 }
 
 async function checkpointing(

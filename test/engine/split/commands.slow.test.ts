@@ -1,6 +1,8 @@
+import { readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { dscheck, Scratch } from "../../cli/binary.ts";
+import { ofOtherBuild } from "../../support/other-build.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -65,6 +67,18 @@ test("a search that was stopped before its variables were split splits them when
   expect(run("resume", directory)).toMatch(
     /sent: stored key by key.*22,529 generated, 2,048 distinct.*the search restarts/,
   );
+});
+
+test("a search that an earlier release began keeps its states, also when it is resumed again", () => {
+  const file = specWith("");
+  const directory = join(dirname(file), "released");
+  run(file, "--checkpoint", directory, "--max-states", "10");
+  const manifest = join(directory, "checkpoint.json");
+  writeFileSync(manifest, ofOtherBuild(readFileSync(manifest, "utf8"), { about: { version: "0.10.0" } }));
+  const reports = [run("resume", directory, "--max-states", "30"), run("resume", directory)];
+  expect(reports[0]).toMatch(/STOPPED.*the search continues/);
+  expect(reports[1]).toContain("22,529 generated, 2,048 distinct");
+  expect(reports.join()).not.toMatch(/the search restarts|stored key by key/);
 });
 
 test("a resumed search does not split again after that has failed, or with --no-split", {
