@@ -22,7 +22,7 @@ export interface ActionInstance {
   readonly words: readonly string[];
 }
 
-/** What a schedule can pick in a state: an action instance, with the message that it would receive. It may be disabled. */
+/** An action instance that a schedule can pick, with the message that it would receive. It may be disabled. */
 export interface Choice {
   readonly instance: ActionInstance;
   /** The system's handle for the message; -1 if the action instance receives none. */

@@ -1,7 +1,7 @@
 /**
  * The start cache keeps the results of work that every run would repeat: V8's bytecode, and the lint of a spec.
  *
- * - An entry is code that will run, so the directory and the entry must belong to this user, and nobody else may be able to
+ * - An entry is code that will run, so the directory and the entry must belong to this user, and no other user may be able to
  *   write to them. Windows has no such modes; there, the default directory is private.
  * - An entry's name is the hash of all its inputs, so no entry is ever stale.
  * - An entry begins with a checksum of its name and content. V8 does not check bytecode, and could crash on damaged data.

@@ -1,6 +1,6 @@
 /**
  * The one way to try a changed check before it is advised: by a short search with one worker, or by a question to the spec's
- * declarations. Trials have time limits, so no verdict may depend on them.
+ * declarations. Trials may have time limits, so no verdict may depend on them.
  */
 
 import type { RunInfo } from "../../report/run-info.ts";

@@ -4,7 +4,7 @@ import type { Cause, TraceStep, Violation } from "../../engine/step/trace.ts";
 import type { ResultKind, SummaryLine } from "../outcome.ts";
 import type { RunInfo } from "../run-info.ts";
 
-/** What a page shows of the run itself. */
+/** The fields of a run that a page shows. */
 export type ShownRun = Pick<
   RunInfo,
   "version" | "spec" | "file" | "parameters" | "command" | "declared" | "networks" | "budgets" | "meanings"
