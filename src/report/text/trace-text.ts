@@ -422,19 +422,21 @@ export function whyLines(violation: Violation, run: TracedModel, options: TextOp
 
 /**
  * Explains the failure by the values that the property or action read. A deadlock gets the full state instead, and so
- * does a failed action in the verbose form.
+ * do a behaviour that stops, and a failed action in the verbose form.
  */
 function failureValueLines(violation: Violation, run: TracedModel, options: TextOptions): string[] {
   const { kind, property, instance, trace, reads, ending } = violation;
   const { paint, width } = options;
-  if (ending !== undefined) return whyFairLines(ending, options);
-  const isAction = kind === "assertion" || kind === "action-error";
-  if (kind === "no-progress")
-    return [
-      paint.strong("The fair runs began in this state:"),
-      ...stateLines(trace.at(-1)!.state, run, width, "  "),
-    ];
   const lastState = (): string[] => stateLines(trace.at(-1)!.state, run, width, "  ");
+  if (ending !== undefined) {
+    const whyFair = whyFairLines(ending, options);
+    const last = trace.length - 1;
+    // The trace itself shows the initial state in full.
+    if (last === 0 || repeats(ending, last)) return whyFair;
+    return [paint.strong("The system may stop in this state:"), ...lastState(), "", ...whyFair];
+  }
+  const isAction = kind === "assertion" || kind === "action-error";
+  if (kind === "no-progress") return [paint.strong("The fair runs began in this state:"), ...lastState()];
   if (kind === "deadlock") {
     const why = violation.message === "" ? "No action is enabled" : "No step of the protocol has an effect";
     const remedy = notation() === undefined ? hang("", deadlockRemedy(violation, run), width) : [];
