@@ -25,5 +25,6 @@ export default defineSpec({
     const count = m.cell<number>("count", 0);
     m.action("Count", {}, (s) => s.set(count, Math.min(top + Number(READS[read]() ?? 0), s.get(count) + 1)));
     m.invariant("Small", (s) => s.get(count) < 2);
+    m.final("Counted", (s) => s.get(count) >= top);
   },
 });

@@ -19,5 +19,6 @@ export default defineSpec({
       return s.set(isRead, areAllOne);
     });
     m.invariant("Unset", (s) => !s.get(isRead) || computed("LATE") === undefined);
+    m.final("Chosen", (s) => cells.every((cell) => s.get(cell) > 0));
   },
 });

@@ -18,5 +18,6 @@ export default defineSpec({
       return s.set(count, Math.min(4, s.get(count) + 1));
     });
     m.invariant("Small", (s) => s.get(count) <= 4);
+    m.final("Counted", (s) => s.get(count) === 4);
   },
 });
