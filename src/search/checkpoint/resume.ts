@@ -17,12 +17,13 @@ import {
 } from "./checkpoint.ts";
 import { findEarlierDeadlocks } from "./earlier-deadlocks.ts";
 import { withGoalRanges } from "./goal-ranges.ts";
+import { withNewFinals } from "./new-finals.ts";
 
 /** The number of restored states that `expectRepresentatives` tests. */
 const TESTED_STATES = 1000;
 
 export function resume(context: WorkerContext, schema: CheckpointSchema, stored: Checkpoint): void {
-  const checkpoint = { ...stored, search: withGoalRanges(stored.search, schema) };
+  const checkpoint = { ...stored, search: withGoalRanges(withNewFinals(stored.search, schema), schema) };
   const { control, options } = context;
   const { isAtStart, putOff, files } = checkpoint.search;
   if (!isUnderstood(checkpoint, schema)) {
