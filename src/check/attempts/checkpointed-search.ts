@@ -32,13 +32,18 @@ export interface CheckToSave {
   readonly searchOnce: (options: SearchOptions) => Promise<SearchResult>;
 }
 
+export interface Checkpointing {
+  readonly options: CheckedOptions;
+  readonly hooks: SearchHooks;
+  /** See `CheckpointAbout.isInherited`. */
+  readonly isInherited?: true;
+}
+
 /** The search restarts, and writes no checkpoint. */
 const UNSAVED = "unsaved";
 
 /** Decides whether the search resumes from the checkpoint or starts afresh. Throws a UserError if it may do neither. */
-export async function prepareCheckpointing(
-  check: CheckToSave,
-): Promise<{ readonly options: CheckedOptions; readonly hooks: SearchHooks }> {
+export async function prepareCheckpointing(check: CheckToSave): Promise<Checkpointing> {
   const { path, bundled, options, notebook } = check;
   const checkpoint = options.search.checkpoint!;
   const { directory, isDisk } = checkpoint;
@@ -71,11 +76,13 @@ export async function prepareCheckpointing(
     return { options: { ...ofToday, search }, hooks: {} };
   }
   if (resumed !== null) notebook.restore(resumed.observations);
+  const inherited = resumed?.isInherited && { isInherited: resumed.isInherited };
   const hooks: SearchHooks = {
     aboutCheckpoint: {
       ...writtenIn(own, about),
       ...(resumed && release),
       ...(resumed?.isCopy && { isCopy: true }),
+      ...inherited,
       // An action may first read an environment variable late in the search, so each checkpoint recomputes the list.
       get variablesRead() {
         return keyedHashes([...new Map([...(resumed?.variablesRead ?? []), ...variablesRead(bundled)])]);
@@ -97,7 +104,7 @@ export async function prepareCheckpointing(
     ...options.search,
     checkpoint: { ...checkpoint, directory: own, resume: resumed !== null },
   };
-  return { options: { ...ofToday, ...(resumed && release), search }, hooks };
+  return { options: { ...ofToday, ...(resumed && release), search }, hooks, ...inherited };
 }
 
 /**

@@ -19,6 +19,7 @@ import { isTla } from "../options/tla-files.ts";
 import { type SpecToCheck, unloadedSpec } from "../prepare/unloaded-spec.ts";
 import type { FinishedSimulation } from "../simulate/result.ts";
 import type { Search, SimulationHooks } from "../simulate/state.ts";
+import type { Checkpointing } from "./checkpointed-search.ts";
 import type { FailureProgress } from "./failure-progress.ts";
 import { withRefusal } from "./false-ignore.ts";
 import { withObservedReaders, withoutLimitReaders } from "./limit-readers.ts";
@@ -67,7 +68,7 @@ export async function searchOrSimulate(
     };
     const last = await runAttempts(
       unloadedSpec({ ...spec, options: given }),
-      mayRestartToSplit(path, given) ? { ...search, splitFrom: SPLIT_FROM } : search,
+      mayRestartToSplit(path, saving) ? { ...search, splitFrom: SPLIT_FROM } : search,
       // All attempts share one start time, so that they share the time limit.
       { startedAt: performance.now(), ...ownHooks, ...saving.hooks, onObserved: notebook.add, onLoaded },
       searchOnce,
@@ -99,8 +100,8 @@ export async function searchOrSimulate(
  * The front end for TLA+ splits variables in its own way. A search that another release began must keep its stored states,
  * although that release may not have split what this one would.
  */
-function mayRestartToSplit(path: string, { begunIn }: CheckedOptions): boolean {
-  return !isTla(path) && begunIn === undefined;
+function mayRestartToSplit(path: string, { isInherited }: Checkpointing): boolean {
+  return !isTla(path) && isInherited === undefined;
 }
 
 async function checkpointing(
@@ -108,7 +109,7 @@ async function checkpointing(
   path: string,
   notebook: Notebook,
   { signal }: SearchHooks,
-): Promise<{ readonly options: CheckedOptions; readonly hooks: SearchHooks }> {
+): Promise<Checkpointing> {
   const { file, bundling, options } = spec;
   if (options.search.checkpoint === undefined) return { options, hooks: {} };
   const bundled = await bundling;

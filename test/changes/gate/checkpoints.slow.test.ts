@@ -200,6 +200,20 @@ describe("a check that reaches its time limit", { timeout: 300_000 }, () => {
     expect(readFileSync(manifest, "utf8")).toBe(text);
   });
 
+  test("never splits a Set in the search of another version, also with pinned counts", () => {
+    const subsets = `const sent = m.cell("sent", Set());
+    m.action("Send", { n: Range(0, 11) }, (s, { n }) => s.get(count) === p.limit && s.update(sent, (all) => all.add(value({ n }))));
+    m.final(`;
+    const imports = `import { value } from "dscheck";\nimport { Range, Set } from "immutable";\n`;
+    const pinned = `counts: { distinct: ${LIMIT + 2 ** 11} }`;
+    write("slow.ts", imports + slow("true", LIMIT).replace("m.final(", subsets));
+    const states = begin();
+    const manifest = join(kept()[0]!, "checkpoint.json");
+    writeFileSync(manifest, ofOtherBuild(readFileSync(manifest, "utf8"), { about: { version: "0.0.1" } }));
+    write("dscheck.config.ts", config(pinned));
+    expect(ci()).toMatchObject({ stderr: "", check: { statesBefore: states, differences: [] } });
+  });
+
   test("continues when another build without corrections, and another esbuild, has begun it", () => {
     const states = begin();
     const [before] = kept();

@@ -46,6 +46,8 @@ export interface CheckpointAbout extends SearchedSpec {
   readonly switchedOff?: readonly SwitchedOffShortcut[];
   /** Set in the copy of another version's checkpoint, until this version has repeated its first levels. */
   readonly isCopy?: true;
+  /** Set if another version has stored the first states. Such a search never restarts to split a collection. */
+  readonly isInherited?: true;
 }
 
 /** Returns `about` for storing. The spec's path becomes relative to `directory`, so the two can be moved together. */

@@ -125,7 +125,7 @@ export function copyCheckpoint(to: string, found: FoundCheckpoint, now: Searched
     ...(observations && { observations }),
     ...(switchedOff && { switchedOff }),
   };
-  const about = writtenIn(to, { ...now, ...kept, isCopy: true });
+  const about = writtenIn(to, { ...now, ...kept, isCopy: true, isInherited: true });
   try {
     removeCheckpoint(to);
     const store = checkpointStore(to);
