@@ -100,6 +100,8 @@ export default defineSpec({
     m.reachable("OrderAfterFailover", (s) => s.get(confirmed).some((epoch) => epoch > 0), {
       expected: p.partition + p.crash > 0,
     });
+    // The protocol may stop here. Any other state in which it cannot continue is a deadlock.
+    m.final("AllDown", (s) => servers.every((i) => faults.isDown(s, i)));
 
     m.simplifies({
       "no heartbeats": "The standby notices silence without heartbeats.",

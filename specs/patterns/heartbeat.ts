@@ -52,7 +52,7 @@ export default defineSpec({
     // Tick is disabled while a heartbeat is due, unless the worker is paused or dead.
     const clock = m.clock(workers, { ticks: 2 * p.timeout, busy: owesHeartbeat });
     // This adds the actions Pause, Resume and Crash. A worker that is paused or dead takes no step.
-    m.faults(workers, { pause: p.pause, crash: p.crash });
+    const faults = m.faults(workers, { pause: p.pause, crash: p.crash });
 
     // An idle worker asks for work, and gets the job if it has no owner and is not done.
     m.action("Assign", { w: workers }, (s, { w }) => {
@@ -93,6 +93,7 @@ export default defineSpec({
     });
     // The protocol may stop here. Any other state in which it cannot continue is a deadlock.
     m.final("Done", (s) => s.get(commits) > 0);
+    m.final("AllDown", (s) => workers.every((w) => faults.isDown(s, w)));
 
     m.simplifies({
       "no messages": "Heartbeats and commits arrive at once.",
