@@ -108,6 +108,10 @@ export function text(options: { readonly default: string; readonly meaning: stri
 
 /** Throws SpecError if `parameter` is not a parameter, or if its default is not one of its values. */
 export function checkParameter(name: string, parameter: Parameter): void {
+  if (parameter === undefined)
+    throw new SpecError(
+      `parameter ${name} is undefined; if you took it from another spec, that spec has no such parameter, so declare it yourself`,
+    );
   if (!["integer", "flag", "choice", "text", "constant"].includes(parameter?.type))
     throw new SpecError(
       `parameter ${name} must be created with integer(), faultBudget(), flag(), choice() or text()`,

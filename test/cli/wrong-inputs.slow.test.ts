@@ -304,6 +304,22 @@ describe("spec files", () => {
       (path) => `${path}:1:10: No matching export in "immutable" for import "Lst"`,
     ));
 
+  const IF_UPGRADED =
+    "if an earlier version had it, copy it from that version, or see the upgrade steps in dscheck's CHANGELOG.md";
+
+  test("an import of a packaged file that is gone", () =>
+    written(
+      'import "dscheck/specs/raft/features/pre-vote.ts";\n',
+      (path) =>
+        `${path}:1:8: Could not resolve "dscheck/specs/raft/features/pre-vote.ts": this version of dscheck has no such file; ${IF_UPGRADED}`,
+    ));
+
+  test("an import of a packaged export that is gone", () =>
+    written(
+      'import { hasFault } from "dscheck/specs/raft/cluster.ts";\nexport default hasFault;\n',
+      (path) => `${path}:1:10: "dscheck/specs/raft/cluster.ts" has no export hasFault; ${IF_UPGRADED}`,
+    ));
+
   test("no default export", () =>
     written(
       "export const spec = 1;\n",
@@ -375,6 +391,11 @@ describe("spec files", () => {
       "a parameter that is none",
       '({ name: "x", parameters: { size: 3 }, model() {} })',
       "parameter size must be created with integer(), faultBudget(), flag(), choice() or text()",
+    ],
+    [
+      "a parameter that is undefined",
+      '({ name: "x", parameters: { size: undefined }, model() {} })',
+      "parameter size is undefined; if you took it from another spec, that spec has no such parameter, so declare it yourself",
     ],
   ])("a definition with %s", (_, definition, line) =>
     written(

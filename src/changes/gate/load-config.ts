@@ -9,6 +9,7 @@ import { statOfInput } from "../../base/os/stat.ts";
 import { packagedSpec } from "../../check/command-line/packaged-spec.ts";
 import { describeThrown } from "../../check/errors/describe-thrown.ts";
 import { bundle } from "../../check/load/bundle.ts";
+import { remedyIfRemoved } from "../../check/load/spec-path.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { preparingLimits } from "../../check/load/thread-limits.ts";
 import { refuseInMode } from "../../check/options/combinations/refuse.ts";
@@ -113,7 +114,7 @@ export async function loadConfig(file: string): Promise<LoadedConfig> {
 /** A gate never takes a packaged spec by itself, because it would then pass after the user's file is deleted. */
 function specRemedy(spec: string, directory: string): string {
   const packaged = packagedSpec(spec);
-  if (packaged === null) return "give a path that is relative to the configuration";
+  if (packaged === null) return remedyIfRemoved(spec) ?? "give a path that is relative to the configuration";
   return `to check the packaged spec, write "${slashed(relative(directory, packaged))}"`;
 }
 

@@ -199,7 +199,8 @@ function differencesOf(check: CiCheck, input: ReportInput): string[] {
       const found = isWarned ? report.warnings.map(noteText).join(" ") : verdictInWords(run, result);
       return `expected ${expected}, got: ${found}`;
     },
-    count: (name, found, expected) => `counts.${name}: expected ${expected}, got ${found ?? "none"}`,
+    count: (name, found, expected) =>
+      `counts.${name}: expected ${expected}, got ${found ?? "none"}; if you intended the change, or have upgraded dscheck, record the new count`,
   });
 }
 

@@ -7,7 +7,7 @@
  */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { resolve } from "node:path";
+import { relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import type {
   BuildFailure,
@@ -20,7 +20,8 @@ import type {
 } from "esbuild";
 import { EXIT, UserError } from "../../base/errors.ts";
 import { withForwardedErrors } from "../../base/os/child-errors.ts";
-import { displayPath, isSamePath } from "../../base/os/paths.ts";
+import { isPackaged } from "../../base/os/packaged.ts";
+import { displayPath, isSamePath, slashed } from "../../base/os/paths.ts";
 import { refuseEncoding } from "./encoding.ts";
 import { leftToNode, refusedFiles } from "./left-to-node.ts";
 import { ABSTRACT, filesOf, pathOfInput } from "./metafile.ts";
@@ -37,6 +38,10 @@ const IMMUTABLE_URL = import.meta.resolve("immutable/dist/immutable.es.js");
 
 /** The URLs of dscheck and Immutable.js in a bundle. They depend on the machine, and do not affect results. */
 export const OWN_URLS: readonly string[] = [ENTRY_URL, WRAPPED_URL, IMMUTABLE_URL, RUNTIME_URL, REFINING_URL];
+
+/** A release may move or remove the internal files and exports of the packaged specs. */
+const IF_UPGRADED =
+  "if an earlier version had it, copy it from that version, or see the upgrade steps in dscheck's CHANGELOG.md";
 
 /** Stands for the spec's path, which `entryIs` supplies. Given the path itself, esbuild would read `*` as a glob. */
 const ENTRY = "entry";
@@ -235,9 +240,8 @@ export default /* @__PURE__ */ Object.freeze({ ...original, Record, update, upda
         const resolveDir = fileURLToPath(PACKAGE_URL);
         const found = await resolve(path.replace("dscheck", "."), { kind, resolveDir, pluginData });
         if (found.errors.length === 0) return found;
-        return {
-          errors: [{ text: `Could not resolve "${path}": this version of dscheck has no such file` }],
-        };
+        const text = `Could not resolve "${path}": this version of dscheck has no such file; ${IF_UPGRADED}`;
+        return { errors: [{ text }] };
       });
       onResolve({ filter: /^(dscheck|immutable)$/ }, ({ path }) => ({
         path,
@@ -279,6 +283,15 @@ function columnOf({ lineText, column }: Location): number {
   return Buffer.from(lineText).subarray(0, column).toString().length + 1;
 }
 
+/** Names dscheck's own modules as a spec imports them. */
+function messageText({ text }: Message): string {
+  const [, file, name] = /^No matching export in "(.+)" for import "(.+)"$/.exec(text) ?? [];
+  if (file === undefined || !isPackaged(pathOfInput(file)))
+    return text.replace(/"own-package:(\w+)"/, '"$1"');
+  const imported = slashed(relative(fileURLToPath(PACKAGE_URL), pathOfInput(file)));
+  return `"dscheck/${imported}" has no export ${name}; ${IF_UPGRADED}`;
+}
+
 function describeFailure(path: string, error: unknown): UserError {
   const messages = (error as BuildFailure).errors as Message[] | undefined;
   const first = messages?.[0];
@@ -292,7 +305,7 @@ function describeFailure(path: string, error: unknown): UserError {
       : { file: displayPath(pathOfInput(location.file)), line: location.line, column: columnOf(location) };
   const where = place === null ? displayPath(path) : `${place.file}:${place.line}:${place.column}`;
   const more = messages!.length - 1;
-  const text = first.text.replace(/"own-package:(\w+)"/, '"$1"');
+  const text = messageText(first);
   return new UserError(
     EXIT.spec,
     `${where}: ${text}${more === 0 ? "" : ` (and ${more} more error${more === 1 ? "" : "s"})`}`,

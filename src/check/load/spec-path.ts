@@ -20,7 +20,10 @@ export function specPath(spec: string | URL): string {
   const path = pathAfterUpgrade(absolutePath(String(spec)));
   const shown = displayPath(path);
   const stat = statOfInput(path);
-  if (stat === undefined) throw new UserError(EXIT.spec, `${shown}: there is no such file${ifRemoved(path)}`);
+  if (stat === undefined) {
+    const remedy = remedyIfRemoved(path);
+    throw new UserError(EXIT.spec, `${shown}: there is no such file${remedy === null ? "" : `; ${remedy}`}`);
+  }
   if (stat.isDirectory()) throw new UserError(EXIT.spec, `${shown}: is a directory; expected a spec file`);
   if ([".cfg", ".launch"].includes(extname(path)))
     throw new UserError(
@@ -36,10 +39,10 @@ export function specPath(spec: string | URL): string {
 }
 
 /** Stored searches and scenarios may name the two specs that 0.10.0 was the last release to have. */
-function ifRemoved(path: string): string {
+export function remedyIfRemoved(path: string): string | null {
   const [, name] = /[\\/]plain[\\/](raft|zab)(?:\.ts)?$/.exec(path) ?? [];
-  if (name === undefined) return "";
-  return `; dscheck no longer has specs/plain/${name}.ts, so check specs/${name}.ts. To continue a stored search or scenario, copy the file to this path from the version of dscheck that stored it`;
+  if (name === undefined) return null;
+  return `dscheck no longer has specs/plain/${name}.ts, so check specs/${name}.ts. To continue a stored search or scenario, copy the file to this path from the version of dscheck that stored it`;
 }
 
 function absolutePath(given: string): string {

@@ -31,6 +31,22 @@ describe("a run", () => {
     });
   });
 
+  test("says what to do about another count", () => {
+    repository.write("dscheck.config.ts", config("").replace("distinct: 2", "distinct: 3"));
+    expect(repository.ci().stdout.replaceAll(/\s+/g, " ")).toContain(
+      "got 2; if you intended the change, or have upgraded dscheck, record the new count",
+    );
+  });
+
+  test("names the successor of a packaged spec that is gone", () => {
+    const spec = "node_modules/dscheck/specs/plain/raft.ts";
+    repository.write("dscheck.config.ts", config("").replace("specs/counter.ts", spec));
+    expect(repository.ci()).toMatchObject({
+      code: 151,
+      stderr: expect.stringContaining("dscheck no longer has specs/plain/raft.ts, so check specs/raft.ts"),
+    });
+  });
+
   test("a damaged list of the files of an earlier run stops nothing", () => {
     repository.write("dscheck.config.ts", config(""));
     repository.write("dscheck-report/files.json", "[");
