@@ -195,8 +195,10 @@ export class Driver {
     if (!isFields(answer))
       throw this.#nonsense(command, line, "it must be one JSON object; write logs to standard error");
     if (typeof answer.error !== "string") return answer;
+    const isAboutField = commandName(command) === "hello" && answer.error.includes("digest");
+    const remedy = isAboutField ? "; let the driver ignore the fields that it does not know" : "";
     throw new DriverRejected(
-      `the driver rejected ${commandName(command)}: ${answer.error}${this.connection.errors()}`,
+      `the driver rejected ${commandName(command)}: ${answer.error}${remedy}${this.connection.errors()}`,
       answer.error,
     );
   }

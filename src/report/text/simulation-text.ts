@@ -68,7 +68,7 @@ export function resizedInWords({ parameters }: RunInfo, { simulation, violations
     .map(([name, size]) => `${name}=${parameters[name]} instead of ${size}`);
   if (violations.length === 0 || changes.length === 0) return [];
   return [
-    `The trace has ${listed(changes)}. Many real bugs need that. If the protocol forbids these parameters, exclude them in defineSpec, as in assumptions: [{ holds: (p) => 2 * p.quorum > p.nodes, meaning: "quorums overlap" }].`,
+    `The trace has ${listed(changes)}. Many real bugs need that. If the protocol forbids these parameters, compute one from the others, or exclude them in defineSpec, as in assumptions: [{ holds: (p) => 2 * p.quorum > p.nodes, meaning: "quorums overlap" }].`,
   ];
 }
 
