@@ -8,7 +8,9 @@ import { inMemory, type Spark, startSpark } from "./spark.ts";
 const RAFT = fileURLToPath(new URL("../../../specs/classic/raft-standard.ts", import.meta.url));
 const STORED = new URL("../format-1", import.meta.url);
 
-const upTo = (maxStates: number) => ({ set: { maxElections: 2 }, maxStates });
+/** With the check for deadlocks, the search would be refused, because that check has been corrected since. */
+const OPTIONS = { set: { maxElections: 2 }, deadlock: false };
+const upTo = (maxStates: number) => ({ ...OPTIONS, maxStates });
 
 let spark: Spark;
 beforeAll(async () => {
@@ -22,8 +24,9 @@ function copy(changed: object = {}, suffix = ""): string {
   cpSync(STORED, fileURLToPath(storage), { recursive: true });
   const file = join(fileURLToPath(storage), "committed/000005");
   const commit = JSON.parse(readFileSync(file, "utf8"));
-  // These tests pass --no-audit, and this repository's tsconfig.json may have changed.
-  const about = { ...commit.about, words: [...commit.about.words, "--no-audit"], settings: "" };
+  // These tests pass two more options, and this repository's tsconfig.json may have changed.
+  const words = [...commit.about.words, "--no-deadlock", "--no-audit"];
+  const about = { ...commit.about, words, settings: "" };
   writeFileSync(file, JSON.stringify({ ...commit, about, ...changed }));
   return storage;
 }
@@ -37,7 +40,7 @@ test.each(["", "T12:30,copy"])("the search continues twice in a path that ends i
     onLevel: (depth: number) => depths.push(depth),
   };
   await spark.check(RAFT, upTo(100), watch);
-  const { states, levels, properties } = await inMemory(RAFT, { set: { maxElections: 2 }, maxDepth: 8 });
+  const { states, levels, properties } = await inMemory(RAFT, { ...OPTIONS, maxDepth: 8 });
   const found = await spark.check(RAFT, upTo(400), watch);
   expect(found).toMatchObject({ states, levels });
   expect(found.properties.map(({ verdict }) => verdict)).toEqual(properties.map(({ verdict }) => verdict));

@@ -19,5 +19,6 @@ export default defineSpec({
     });
     m.invariant("Small", (s) => s.get(count) <= 4);
     m.final("Counted", (s) => s.get(count) === 4);
+    m.accept("spark-data:access", "the file only delays a step");
   },
 });
