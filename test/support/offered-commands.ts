@@ -263,7 +263,7 @@ export function expectOutcome({ command, bug, outcome }: Trial): void {
   const seeded = bug === null ? [] : ["--set", bug.includes("=") ? bug : `bug=${bug}`];
   const hasSizes = OFFERS.some((offer) => offer.command === command && offer.hasSizes);
   const words = [...command.split(" "), ...seeded, "--workers", "1", "--format", "json"];
-  const { stdout } = dscheck(words, ROOT, hasSizes ? { DSCHECK_ONE_MODEL: undefined } : {});
+  const { stdout } = dscheck(words, ROOT, { DSCHECK_ONE_MODEL: hasSizes ? undefined : "1" });
   const { verdict }: CheckReport = JSON.parse(stdout);
   expect(verdict).toMatch(outcome === "fails" ? /^violated$/ : /^holds/);
 }
