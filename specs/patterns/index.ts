@@ -378,6 +378,8 @@ const patterns: readonly Pattern[] = [
       {
         shows: "two of Tendermint's four nodes are faulty, and the two honest nodes decide different values",
         parameters: { faulty: 2 },
+        // The two honest nodes form no quorum by themselves, so only safety can be checked.
+        deadlock: false,
         expect: "violated:Agreement",
         steps: 6,
       },
