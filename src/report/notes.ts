@@ -5,7 +5,6 @@
 
 import { commaList } from "../base/comma-list.ts";
 import { addTo } from "../base/maps.ts";
-import { shellWord } from "../base/os/shell.ts";
 import { listed, plural } from "../base/text/layout.ts";
 import type { Note } from "../search/result.ts";
 
@@ -129,7 +128,7 @@ export function acceptingInWords(fields: NoteFields | undefined): string | null 
   const [first] = failingNotes(fields);
   if (first === undefined) return null;
   if (/\.(?:tla|cfg)$/i.test(first.location?.file ?? ""))
-    return `To accept a doubt that is no mistake, give its id to --allow-note, as in --allow-note ${shellWord(first.id)}.`;
+    return `To accept a doubt that is no mistake, give its id, ${JSON.stringify(first.id)}, to --allow-note.`;
   return `To accept a doubt that is no mistake, write m.accept(${JSON.stringify(first.id)}, "the reason") in the spec, or give its id to --allow-note.`;
 }
 

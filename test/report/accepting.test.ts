@@ -18,7 +18,7 @@ test.each(["M.tla", "M.cfg"])(
   "a doubt in %s is accepted by an option, since TLA+ has no m.accept",
   (file) => {
     expect(adviceFor(file)).toBe(
-      "To accept a doubt that is no mistake, give its id to --allow-note, as in --allow-note configuration:Small.",
+      'To accept a doubt that is no mistake, give its id, "configuration:Small", to --allow-note.',
     );
   },
 );
