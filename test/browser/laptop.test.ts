@@ -67,10 +67,14 @@ async function expectInView(locator: Locator): Promise<void> {
 
 const atStep = (page: Page, step: number) => page.locator(".count", { hasText: `step ${step} of` }).waitFor();
 
+/** The terminal prints a size as a row of a table, and the page as a sentence. */
+const asInTable = (text: string) =>
+  text.replace(/^(holds|skipped)(?: \(([^)]*)\))?:/, "$1 $2").replace("  ", " ");
+
 /** Returns the paragraphs of the summary, after it has compared each with the terminal. */
 async function summaryOf(page: Page, name: string): Promise<string> {
   const paragraphs = await page.locator(".summary dd").allInnerTexts();
-  for (const text of paragraphs) expect(printed.get(name)).toContain(text);
+  for (const text of paragraphs) expect(printed.get(name)).toContain(asInTable(text));
   await expectInView(page.locator(".summary"));
   return paragraphs.join("\n");
 }

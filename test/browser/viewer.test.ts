@@ -353,7 +353,7 @@ describe("the page", { tags: "costly" }, () => {
     await page.getByRole("button", { name: "Copy the command" }).click();
     await page.getByRole("button", { name: "Copied" }).waitFor();
     const copied = await page.evaluate("navigator.clipboard.readText()");
-    expect(copied).toBe("npx dscheck specs/raft.ts --set bug=commit-old-term");
+    expect(copied).toBe("npx dscheck specs/raft.ts --set bug=commit-old-term --one-model");
   });
 
   test("opens help by ? and closes it by Escape, with the focus where it was", async () => {
