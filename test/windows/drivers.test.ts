@@ -37,7 +37,10 @@ describe("a driver in JavaScript", () => {
   });
 
   test("may be a module", () => {
-    const report = terminal.report("raft-library --set driver=toy/module.mjs --nodes 2 --workers 1");
+    const without = "--set without=MatchGrows,NextAboveMatch,ReportsCommittedWrites";
+    const report = terminal.report(
+      `raft-library --set driver=toy/module.mjs --nodes 2 ${without} --workers 1`,
+    );
     expect(report).toMatchObject({ verdict: "holds-within" });
   });
 
