@@ -15,8 +15,8 @@ const TABLE = new URL("../../src/check/stored-searches/upgrade/revised-files.ts"
 /** Users also run these specs where they are installed. The path is relative to `specs`, like that of every row. */
 const PAPER = "../examples/paper";
 
-/** No search imports the recorded results or the descriptions of bugs. */
-const NO_SPEC = /^bugs\/|(^|\/)manifest(\/|\.ts$)/;
+/** No search imports the recorded results, or the descriptions of bugs and patterns. */
+const NO_SPEC = /^bugs\/|^patterns\/index\.ts$|(^|\/)manifest(\/|\.ts$)/;
 
 /**
  * @param {import("./compare.js").Trees} trees

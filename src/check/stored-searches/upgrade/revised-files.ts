@@ -48,7 +48,6 @@ export const REVISED_FILES: readonly string[] = [
   "patterns/failover.ts 9832206cd14d075a 95e0bfb37a30c097 8a2478aba9c1377d@18 9b32533e62d71bf3@18",
   "patterns/gossip.ts 5beb277857f88bbd 1c975803c01cff5d d68d8f8ed0a28908@18 5beb277857f88bbd@18",
   "patterns/heartbeat.ts 03cbb3558e9a6203 b931f71b54c1365a 0d634d0f6f63f4aa@18 38b145d319011ad1@18",
-  "patterns/index.ts 863992d88f092b5b 9c391530ef93ce26 863992d88f092b5b@18",
   "patterns/lease.ts d6c7523f4d5c4c8e e88a00a9a710527f 5d4c9e4a26f053cd@18 d6c7523f4d5c4c8e@18",
   "patterns/retry.ts 698cd3c6550e7c26 3bcf8ca84feae161 3c917dd0f079f935@18 698cd3c6550e7c26@18",
   "patterns/snapshot.ts a2e5d5a377c3e499 2accce2a3a2e17e7 609ba72aaf6f035a@18 a2e5d5a377c3e499@18",
