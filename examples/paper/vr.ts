@@ -2,8 +2,10 @@
  * Viewstamped Replication, as sections 4.1 and 4.2 of "Viewstamped Replication Revisited" (Liskov, Cowling 2012) state it:
  * normal operation and the view change. The spec has no shortcut: a backup may suspect its primary at any time.
  *
- *   npx dscheck examples/paper/vr.ts --reduce --set maxView=3
+ *   npx dscheck examples/paper/vr.ts --reduce --no-deadlock --set maxView=3
  *   npx dscheck examples/paper/vr.ts --reduce --set maxView=3 --set bug=true
+ *
+ * Only the first entry of `checks` below is small enough for the deadlock check. The command without options includes it.
  *
  * Messages arrive in any order, late or never. A backup learns of a commit from the next Prepare or StartView, because the spec
  * has no Commit message. Recovery, state transfer and the client table are left out, so replicas must not restart.

@@ -5,7 +5,7 @@ export const REVISED_FILES: readonly string[] = [
   "../examples/paper/paxos.ts b620d249841cf2ef e0a9654c91004645 504161b821c8b413@18 93a80a86d1cf23ef@18 7e63a7d546c5bbe2@18",
   "../examples/paper/raft-thesis.ts 8a17432025d2e979 3eb4056d2494c89f 52066d1ace2c8118@18 1b5476e816923a3c@18",
   "../examples/paper/raft.ts 77293900c4a89734 81eb446dfa42743d 9ca2583bd6733b4a@18 7d1e3e4d39832f97@18",
-  "../examples/paper/vr.ts 8a48315afe56df83 3fab43cb6b7d62c2 e90a85e7b4e2c53b@18 9a8fe859b1700709@18",
+  "../examples/paper/vr.ts 7bc9db29d0445510 3fab43cb6b7d62c2 e90a85e7b4e2c53b@18 9a8fe859b1700709@18",
   "../examples/paper/zab.ts 6279dc6213c5fa01 d448a8371298dc09 55a03a52b2ae4de8@18 d79fa5a731551e61@18",
   "bookkeeper-fencing.ts c4205878c4264b9b 741d4dd091af3e8e e0e882e000703627@18 c4205878c4264b9b@18",
   "cassandra-serial-read.ts 867baeb890921403 5e1950155b6b31a3 2a450e875f47580b@18 867baeb890921403@18",
