@@ -190,9 +190,13 @@ export const RAFT_RS = {
     after("matchIndex: Map<Node, number>(),", " sessions: Map<Node, number>(),"),
     after("const head = { from: i, to: j, term: me.currentTerm", ", session: me.sessions.get(j, 0)"),
     ...[
-      ["entries, leaderCommit } = message;", "entries, leaderCommit, session } = message;"],
-      ["{ from, to: i, term, snapshot }) => {", "{ from, to: i, term, snapshot, session }) => {"],
-    ].map(([head, withSession]) => [head + REPLY, `${withSession}${REPLY}, session`]),
+      ["entries, leaderCommit } = message;", "entries, leaderCommit, session } = message;", REPLY],
+      [
+        "{ from, to: i, term, snapshot }) => {",
+        "{ from, to: i, term, snapshot, session }) => {",
+        REPLY.replaceAll("\n", "\n  "),
+      ],
+    ].map(([head, withSession, reply]) => [head + reply, `${withSession}${reply}, session`]),
     ["{ from, to: i, term, success, match }) => {", "{ from, to: i, term, success, match, session }) => {"],
     [
       "Math.max(1, me.nextIndex.get(from, 1) - 1)",
