@@ -6,7 +6,7 @@ function greet(error: string) {
   return () => new Driver(connection, 1, { digest: false });
 }
 
-test("a driver that rejects a field of hello is told to ignore it", () => {
+test("the error for a rejected field of hello names the remedy", () => {
   expect(greet("unknown field digest")).toThrow(
     "the driver rejected hello: unknown field digest; let the driver ignore the fields that it does not know",
   );
