@@ -94,11 +94,7 @@ export class PathsProgram {
     try {
       const unfit = whyNoPaths(engine.model, options.properties);
       if (unfit !== null) throw unfit;
-      const search = new PathsSearch(
-        this.#context,
-        this.#board,
-        () => this.#control[CONTROL.interrupt] !== STOP.none,
-      );
+      const search = new PathsSearch(this.#context, this.#board, () => this.#mustStop());
       this.#search = search;
       search.run(() => this.#showProgress(search));
       if (typeof search.worklist.ending === "string") search.solver.subject.evaluator.finishAudit();
@@ -106,6 +102,12 @@ export class PathsProgram {
     } catch (error) {
       if (!(error instanceof PathsStopped)) throw this.#objection(obstacleIn(error, engine.model));
     }
+  }
+
+  /** The first worker reports the results. So it completes its set-up, even if the others have solved all cases by then. */
+  #mustStop(): boolean {
+    if (this.#control[CONTROL.interrupt] !== STOP.none) return true;
+    return this.#board.isClosed && !(this.#isFirst && this.#search === null);
   }
 
   /** The counters of states count cases. */

@@ -22,7 +22,7 @@ export class PathsSearch {
     engine.refresh();
     this.#board = board;
     this.#mustStop = mustStop;
-    this.solver = new CaseSolver(context, board.passed, () => mustStop() || board.isClosed);
+    this.solver = new CaseSolver(context, board.passed, mustStop);
     const { subject, shown } = this.solver;
     this.worklist = new Worklist({
       startCount: subject.starts.length,

@@ -2,7 +2,7 @@
 
 import { objectionIn } from "../../../src/engine/objections/objection-error.ts";
 import type { Violation } from "../../../src/engine/step/trace.ts";
-import { PathsProgram } from "../../../src/reduce/paths/program.ts";
+import { PathsProgram, type PathsSetup } from "../../../src/reduce/paths/program.ts";
 import { FOR_MESSAGES, followPlanHere } from "../../../src/search/attempt/in-thread.ts";
 import { caseBoard } from "../../../src/search/methods/case-board.ts";
 import { type SearchOptions, withPlan } from "../../../src/search/options.ts";
@@ -16,13 +16,16 @@ export function byPaths(
   model: Model,
   options: TestOptions = {},
   memory = reusedMemory(model, 1),
+  beforeFirstWorker = (_setup: PathsSetup) => {},
 ): Explored | string {
   const given = searchOptions({ deadlock: false, ...(options.plan ? {} : { method: "paths" }), ...options });
   try {
     return followPlanHere(given.plan, [...FOR_MESSAGES, "asymmetric-instance"], (plan) => {
       if (plan.history.length > 0) wipeMemory(memory);
       model.switchIgnoreOff(plan.ignoreOff);
-      return attempt(model, withPlan(given, plan), memory);
+      const setup = setupOf(withPlan(given, plan), memory);
+      beforeFirstWorker(setup);
+      return runWorker(model, setup);
     });
   } catch (error) {
     const objection = objectionIn(error, ["unfit-paths", "long-paths"]);
@@ -31,11 +34,14 @@ export function byPaths(
   }
 }
 
-function attempt(model: Model, options: SearchOptions, memory: ReturnType<typeof reusedMemory>): Explored {
+function setupOf(options: SearchOptions, memory: PathsSetup["memory"]): PathsSetup {
+  return { memory, worker: 0, options, board: caseBoard(options.memoryBytesMax) };
+}
+
+export function runWorker(model: Model, setup: PathsSetup): Explored {
   const reported: SearchData[] = [];
   const violations: Violation[] = [];
   takeSpecError();
-  const setup = { memory, worker: 0, options, board: caseBoard(options.memoryBytesMax) };
   new PathsProgram(model, setup, {
     growing: () => {},
     causes: () => {},
@@ -53,7 +59,8 @@ function attempt(model: Model, options: SearchOptions, memory: ReturnType<typeof
 /** Returns why the search gives up its symmetry, or null if it keeps it. */
 export function whyNoSymmetry(model: Model, options: TestOptions = {}): string | null {
   try {
-    attempt(model, searchOptions({ deadlock: false, method: "paths", ...options }), reusedMemory(model, 1));
+    const given = searchOptions({ deadlock: false, method: "paths", ...options });
+    runWorker(model, setupOf(given, reusedMemory(model, 1)));
     return null;
   } catch (error) {
     const objection = objectionIn(error, ["asymmetric-instance"]);
