@@ -28,6 +28,7 @@ import {
   ofOtherBuild,
   type PresentSearch,
   type ResumeObstacle,
+  withPresentFinals,
 } from "./stored-search.ts";
 
 /** The parts of a search that are on the user's machine. */
@@ -71,7 +72,8 @@ export async function openCluster(
     files: local.files,
     settings: SETTING_NAMES,
   });
-  const { committed, settings, application } = head;
+  const { settings, application } = head;
+  const committed = head.committed && withPresentFinals(head.committed, local.now.schema);
   const { id, webUi } = application;
   local.notify(`Spark application ${id}${webUi === null ? "" : `, at ${webUi}`}`);
   const executors = new Executors(driver, settings, local.notify);
@@ -209,7 +211,8 @@ export class SparkCluster implements LevelStore, StoredLevels {
   }
 
   async progressedAt(depth: number): Promise<Progressed> {
-    return (await this.#ask<Committed>({ do: "read-commit", depth })).head.progressed;
+    const { head } = await this.#ask<Committed>({ do: "read-commit", depth });
+    return withPresentFinals(head, this.#local.now.schema).progressed;
   }
 
   async initialBlocks(): Promise<readonly PartitionBlock[]> {

@@ -6,6 +6,8 @@ import { correctionsSince } from "../check/stored-searches/upgrade/corrections.t
 import { evidenceFrom, type PresentSpec } from "../check/stored-searches/upgrade/evidence.ts";
 import { withPresentPackage } from "../check/stored-searches/upgrade/revisions.ts";
 import { STATS } from "../engine/store/memory.ts";
+import type { StoredSearch } from "../search/checkpoint/checkpoint.ts";
+import { withNewFinals } from "../search/checkpoint/new-finals.ts";
 import type { Observation } from "../spec/notes.ts";
 import type { ExpandedLevel } from "./cluster-search.ts";
 import { type CountsSchema, type Progressed, sumOf } from "./counts.ts";
@@ -43,6 +45,25 @@ export function ofOtherBuild({ about }: Committed, why: string): ResumeObstacle 
   ];
 }
 
+/** Returns a commit as if a packaged spec had always had its present final states. Other differences remain. */
+export function withPresentFinals(committed: Committed, now: CountsSchema): Committed {
+  const { schema, progressed } = committed;
+  if (schema === undefined) return committed;
+  const stored = { model: schema.model, tables: tablesOf(progressed, schema) };
+  const { model, tables } = withNewFinals(stored, now);
+  // A new final state might excuse a stored deadlock.
+  if (model === schema.model || tables.deadlock[0] !== 0) return committed;
+  return {
+    ...committed,
+    schema: { ...schema, model, noteCount: now.noteCount, notes: now.notes },
+    progressed: { ...progressed, notes: now.notes.flatMap(({ name }) => tables[name] ?? []) },
+  };
+}
+
+function tablesOf({ notes }: Progressed, schema: CountsSchema): StoredSearch["tables"] {
+  return Object.fromEntries(schema.notes.map(({ name, at, length }) => [name, notes.slice(at, at + length)]));
+}
+
 /** Returns null if the commit allows a resume. The search must also pass data-check.ts and repetition.ts. */
 export function obstacleTo(committed: Committed, now: PresentSearch): ResumeObstacle | null {
   const { about, progressed, format = 1, schema = now.schema } = withPresentPackage(committed, now);
@@ -60,10 +81,7 @@ export function obstacleTo(committed: Committed, now: PresentSearch): ResumeObst
     !isDeepStrictEqual(namesIn(schema), namesIn(now.schema))
   )
     return ofOtherBuild(committed, "in which the spec has other variables, actions or properties");
-  const tables = Object.fromEntries(
-    schema.notes.map(({ name, at, length }) => [name, notes.slice(at, at + length)]),
-  );
-  const evidence = evidenceFrom({ model: schema.model, tables }, about, now);
+  const evidence = evidenceFrom({ model: schema.model, tables: tablesOf(progressed, schema) }, about, now);
   const mayBeContinued = (committed.parquetLevels ?? 0) > 0;
   const mayHaveStuckStates = !about.words.includes("--no-deadlock") && mayHaveMetStuck(progressed, now);
   const subjects = correctionsSince(about.engine, { ...evidence, mayBeContinued, mayHaveStuckStates });

@@ -1,7 +1,7 @@
 /**
  * Specs that read files or environment variables on Spark, and the searches that releases have stored. Each JSON file in
  * programs/spark has the commits and blocks that a release wrote on Spark 4.0.1, with --partitions 2. Its search stopped at
- * --max-states 3 with SIZE=4, or at --max-states 8 with 12 in size.txt.
+ * --max-states 3 with SIZE=4, or at --max-states 8 with 12 in size.txt. That of two-phase commit ran on the mock, to --max-states 10.
  */
 import { readFileSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
@@ -159,6 +159,25 @@ describe.skipIf(NO_SPARK)("a stored search", () => {
     const storage = stored("fbedefea-from-file");
     expect(await run("from-file.ts", storage, { here })).toMatchObject(refused(`differs at depth ${here}`));
     expect(storage).toEqual({ ...stored("fbedefea-from-file"), claims: [] });
+  });
+
+  describe("of 0.10.0, whose packaged spec has since gained a final state,", () => {
+    const line = "specs/classic/two-phase-commit.ts --no-deadlock";
+
+    test("continues, also after a second stop, and ends with TLC's counts", async () => {
+      const storage = stored("6ffe8781-two-phase-commit");
+      expect(await run(`${line} --max-states 40`, storage, { here: 1 })).toMatchObject({ code: 152 });
+      expect(await run(line, storage, { here: 1 })).toMatchObject({ code: 0, distinct: 80, generated: 318 });
+      expect(storage.commits.slice(0, 3)).toEqual(stored("6ffe8781-two-phase-commit").commits);
+    });
+
+    test("is refused if it has found a deadlock, which that state might excuse", async () => {
+      const storage = stored("6ffe8781-two-phase-commit");
+      const { schema, progressed } = storage.commits[2];
+      const notes = progressed.notes.with(schema!.notes.find(({ name }) => name === "deadlock")!.at, 3);
+      storage.commits[2] = { ...storage.commits[2], progressed: { ...progressed, notes } };
+      expect(await run(line, storage, { here: 1 })).toMatchObject(refused("different build of dscheck"));
+    });
   });
 
   test("remembers which functions its executors have called", { tags: "costly" }, async () => {

@@ -7,8 +7,12 @@
 import { SLOTS_READ, slotWordsOf } from "../../engine/properties/read-sets.ts";
 import type { CheckpointSchema, StoredSearch } from "./checkpoint.ts";
 
+type Tables = Pick<StoredSearch, "model" | "tables">;
+
+type Schema = Pick<CheckpointSchema, "model">;
+
 /** Returns a stored search as if it had always had the final states of `schema`. Other differences remain. */
-export function withNewFinals(stored: StoredSearch, schema: CheckpointSchema): StoredSearch {
+export function withNewFinals<Search extends Tables>(stored: Search, schema: Schema): Search {
   const known = stored.model.checks.filter(([kind]) => kind === "final").map(([, name]) => name);
   let search = stored;
   for (const [at, [kind, name]] of schema.model.checks.entries())
@@ -17,13 +21,14 @@ export function withNewFinals(stored: StoredSearch, schema: CheckpointSchema): S
 }
 
 /** Inserts the check `at` of `schema`, which has one instance, with an empty row in each table of checks. */
-function withCheckAt(at: number, search: StoredSearch, schema: CheckpointSchema): StoredSearch {
+function withCheckAt<Search extends Tables>(at: number, search: Search, schema: Schema): Search {
   const { checks, variables } = search.model;
   const instancesBefore = checks.slice(0, at).reduce((sum, [, , instances]) => sum + instances, 0);
+  const slotCount = variables.reduce((sum, [, , , slots]) => sum + slots, 0);
   const rows: Record<string, readonly [row: number, words: number]> = {
     "check fails where nothing changes": [at, 1],
     "check reads fields": [at, variables.length],
-    [SLOTS_READ]: [instancesBefore, slotWordsOf(schema)],
+    [SLOTS_READ]: [instancesBefore, slotWordsOf({ slotCount })],
     "found by check": [at, 1],
     "check threw": [at, 1],
     "temporal verdict": [at, 2],
