@@ -77,8 +77,12 @@ export class PathsProgram {
     const holder = { known: new Set<string>(), hold: (key: string, one: Observation) => held.set(key, one) };
     holdingObservations(holder, () => withoutOutages(this.#context.engine.model, () => this.#searchCases()));
     if (this.#isFirst) this.#conclude();
-    if (this.#isFirst || typeof this.#search?.worklist.ending === "string")
-      for (const [key, one] of held) observe(key, one);
+    if (this.#isFirst || this.#isDecided) for (const [key, one] of held) observe(key, one);
+  }
+
+  get #isDecided(): boolean {
+    const search = this.#search;
+    return typeof search?.worklist.ending === "string" && this.#whyUndecided(search) === null;
   }
 
   /** See `WorkerProgram.reportCauses`. */
@@ -146,7 +150,8 @@ export class PathsProgram {
     const { control, reporter } = this.#context;
     const search = this.#search;
     const ending = search?.worklist.ending ?? null;
-    const stop = ending === null ? control[CONTROL.interrupt] : STOP.none;
+    // A limit may have stopped another worker just before the last result. A pass would then lack its notes and its audit.
+    const stop = ending === null || ending === "complete" ? control[CONTROL.interrupt] : STOP.none;
     assert(ending !== null || stop !== STOP.none, "a search without an ending was stopped");
     // The search of sets may need less memory.
     if (stop === STOP.memory)
@@ -154,7 +159,8 @@ export class PathsProgram {
     const because = search && this.#whyUndecided(search);
     if (because) throw this.#objection({ because, isFinal: true });
     if (ending !== null && typeof ending === "object") throw this.#objection(ending);
-    // From here on, a limit lets the worker finish its traces.
+    // From here on, a limit lets the worker finish its traces. A slower worker would miss the request to stop.
+    this.#board.close();
     control[CONTROL.explored] = 1;
     control[CONTROL.stoppedBy] = stop;
     if (control[CONTROL.interrupt] !== STOP.interrupt) control[CONTROL.interrupt] = STOP.none;

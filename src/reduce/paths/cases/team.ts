@@ -40,6 +40,6 @@ export function workOnCases({ worklist, board, solve, mustStop, onProgress }: Wo
     if (!(error instanceof PathsStopped)) throw error;
   }
   readResults();
-  // The first worker soon clears the request to stop, to finish its traces. A slower worker would then wait forever.
+  // The others may be solving cases that are no longer needed, or waiting for one that this worker has given up.
   board.close();
 }
