@@ -114,16 +114,18 @@ export function constraintBound(name: string, hit = true): BoundResult {
   return { name, kind: "constraint", limit: null, hit };
 }
 
+/** The kinds of evaluation that may have run without leaving a record in this engine: in the ordered search, or on Spark. */
+type Unseen = "nothing" | "checks" | "checks and actions";
+
 export class ResultData {
   readonly #engine: Engine;
   readonly #options: SearchOptions;
-  readonly #seesAllEvaluations: boolean;
+  readonly #unseen: Unseen;
 
-  /** `seesAllEvaluations`: false if some evaluations of the spec ran elsewhere: in the ordered search, or on Spark. */
-  constructor(engine: Engine, options: SearchOptions, seesAllEvaluations = true) {
+  constructor(engine: Engine, options: SearchOptions, unseen: Unseen = "nothing") {
     this.#engine = engine;
     this.#options = options;
-    this.#seesAllEvaluations = seesAllEvaluations;
+    this.#unseen = unseen;
   }
 
   total(at: number): number {
@@ -303,7 +305,7 @@ export class ResultData {
         } else if (isTemporal(kind))
           verdict = (isGrounded && findings.decisionOf(check)?.verdict) || "undecided";
         else if (complete && (!isAsked || reason !== null)) verdict = "vacuous";
-        if (verdict === "holds" && this.#seesAllEvaluations && !this.isUnverified)
+        if (verdict === "holds" && this.#unseen === "nothing" && !this.isUnverified)
           noteUntested(this.#engine, check);
         const why = verdict === "vacuous" ? (reason ?? check.property!.whyVacuous ?? null) : null;
         const isInitial = model.properties.every((one) => one.name !== check.name || one.isInitial);
@@ -331,7 +333,7 @@ export class ResultData {
     if (made.length === 0) return "the property applies only to actions that are never taken";
     const isChecked = (action: ActionDefinition): boolean =>
       transitions.refused.everWrote(action) || stutteringRule(check.property!, action.name) === "checked";
-    return !this.#seesAllEvaluations || made.some(isChecked)
+    return this.#unseen === "checks and actions" || made.some(isChecked)
       ? null
       : "the property applies only to actions that never change the state";
   }

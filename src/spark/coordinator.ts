@@ -33,7 +33,6 @@ export function coordinatorOf(model: Model, given: SearchOptions, memory: Shared
   const { engine, specErrors } = tables;
   const { findings, space } = engine;
   const { control } = memory;
-  const resultData = new ResultData(engine, options, false);
   return { schema, begin, endOf, targets, explain, outcomes };
 
   function schema(): CountsSchema {
@@ -71,6 +70,7 @@ export function coordinatorOf(model: Model, given: SearchOptions, memory: Shared
         stats: [...stats],
         boundsHit: control[BFS.boundsHit],
         notes: [...tables.notes],
+        refused: [],
         failure: null,
         levels: [roots.idCount],
       },
@@ -94,7 +94,7 @@ export function coordinatorOf(model: Model, given: SearchOptions, memory: Shared
     const { keepGoing, statesMax, depthMax } = options;
     if (levels.at(-1) === 0) return STOP.none;
     if (findings.violations().length > 0 && !keepGoing) return STOP.none;
-    if (statesMax !== null && resultData.total(STATS.distinct) >= statesMax) return STOP.states;
+    if (statesMax !== null && memory.stats[STATS.distinct] >= statesMax) return STOP.states;
     return levels.length - 1 === depthMax ? STOP.depth : null;
   }
 
@@ -148,7 +148,10 @@ export function coordinatorOf(model: Model, given: SearchOptions, memory: Shared
     know(progressed);
     control[CONTROL.stoppedBy] = stop;
     const omitted = { growing: "", storedBytes: 0, isOnDisk: false, audit: null, crossChecked: null };
-    const found = { ...resultData.outcomes(omitted), whyNever: {} };
+    const { refused } = progressed;
+    engine.transitions.refused.merge(refused ?? []);
+    const data = new ResultData(engine, options, refused ? "checks" : "checks and actions").outcomes(omitted);
+    const found = refused ? data : { ...data, whyNever: {} };
     return found.isTla ? concluded(engine, options, found) : { ...found, specWarnings: [] };
   }
 }

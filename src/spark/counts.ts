@@ -13,6 +13,8 @@ export interface Counted {
   readonly boundsHit: number;
   /** For each possible finding, the depth at which it was found, or 0. Indexed like the findings in `memory.tables`. */
   readonly notes: readonly number[];
+  /** The table of RefusedActions. It is absent if dscheck 0.10.0 or earlier has expanded one of the levels. */
+  readonly refused?: readonly number[];
   /** The failure that prevents a verdict, or null. If there are several, the first by message text is kept. */
   readonly failure: Halt | null;
 }
@@ -34,7 +36,7 @@ export interface CountsSchema {
   readonly notes: readonly NamedWords[];
 }
 
-export const NOTHING: Counted = { stats: [], boundsHit: 0, notes: [], failure: null };
+export const NOTHING: Counted = { stats: [], boundsHit: 0, notes: [], refused: [], failure: null };
 
 /** Combines the counts of two processes. Commutative. */
 export function sumOf(a: Counted, b: Counted): Counted {
@@ -42,8 +44,13 @@ export function sumOf(a: Counted, b: Counted): Counted {
     stats: longer(a.stats, b.stats).map((_, at) => (a.stats[at] ?? 0) + (b.stats[at] ?? 0)),
     boundsHit: a.boundsHit | b.boundsHit,
     notes: longer(a.notes, b.notes).map((_, at) => first(a.notes[at] ?? 0, b.notes[at] ?? 0)),
+    ...(a.refused && b.refused && { refused: unionOf(a.refused, b.refused) }),
     failure: firstFailure(a.failure, b.failure),
   };
+}
+
+function unionOf(a: readonly number[], b: readonly number[]): number[] {
+  return longer(a, b).map((_, at) => (a[at] ?? 0) | (b[at] ?? 0));
 }
 
 function longer(a: readonly number[], b: readonly number[]): readonly number[] {

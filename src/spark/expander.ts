@@ -93,6 +93,7 @@ export class Expander {
       stats: [...stats],
       boundsHit: control[BFS.boundsHit],
       notes: [...this.#tables.notes],
+      refused: this.#engine.transitions.refused.words,
       failure: null,
     };
   }

@@ -17,18 +17,12 @@ import { seedCount } from "../support/full.ts";
 function lasting(explored: Explored): unknown {
   const { storedBytes: _, ties: __, isOnDisk: ___, specWarnings: ____, growing: _____, ...known } = explored;
   // What one process alone has seen.
-  const { audit: ______, whyNever: _______, ...rest } = known;
+  const { audit: ______, whyNever, ...rest } = known;
   const violations = rest.violations.map(({ causes: _, trace, ...violation }) => ({
     ...violation,
     trace: trace.map(({ relevant: _, ...step }) => step),
   }));
-  // That the actions which a property is about never change anything is seen where they run.
-  const properties = rest.properties.map((property) =>
-    property.why?.endsWith("never change the state") === true
-      ? { name: property.name, kind: property.kind, verdict: "holds" }
-      : property,
-  );
-  return { ...rest, violations, properties };
+  return { ...rest, violations, ...(violations.length === 0 && { whyNever }) };
 }
 
 const COLD: Tasks = { partitions: 3, blockStates: 7, isWarm: false };
@@ -59,6 +53,24 @@ test.each(["invariant", "budget", "step"] as const)(
     expect(onCluster.ignoreOff).toEqual(inMemory.ignoreOff);
   },
 );
+
+test("a cluster knows why an action is never enabled, and that a step property is vacuous", async () => {
+  const model = () =>
+    modelOf((m) => {
+      const count = m.cell("count", 0);
+      const restarts = m.budget("restarts", 0);
+      m.action("Count", (s) => s.update(count, (n) => (n + 1) % 20));
+      m.action("Restart", (s) => s.get(count) === 15 && s.spend(restarts).set(count, 0));
+      m.action("Look", (s) => s);
+      m.stepProperty("LooksOnly", () => false, { except: ["Count", "Restart"] });
+    });
+  const found = await exploreOnCluster(model(), {}, COLD);
+  expect(found).toMatchObject({
+    whyNever: { Restart: "the budget that it spends is 0 (restarts=0)" },
+    properties: [{ name: "LooksOnly", verdict: "vacuous" }],
+  });
+  expect(lasting(found)).toEqual(lasting(explore(model(), { crossCheck: false })));
+});
 
 test("random specs agree, with and without symmetry and --continue", {
   tags: "costly",

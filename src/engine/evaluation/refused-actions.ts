@@ -51,6 +51,16 @@ export class RefusedActions {
     if ((this.#words[at + 1] & limits) !== limits) Atomics.or(this.#words, at + 1, limits);
   }
 
+  /** A copy of the table, for another process. */
+  get words(): number[] {
+    return [...this.#words];
+  }
+
+  /** Adds what other processes have recorded. */
+  merge(words: readonly number[]): void {
+    for (const [at, word] of words.entries()) this.#words[at] |= word;
+  }
+
   /** Call this before the evaluation is memoized, so that every worker that uses the evaluation sees the flag. */
   noteMarkedRecovery(): void {
     Atomics.or(this.#words, 0, KNOWN.markedRecovery);

@@ -100,7 +100,7 @@ export function reportOf(engine: Engine, options: SearchOptions, found: OrderedR
   // From here on, a limit does not stop the building of traces.
   control[CONTROL.explored] = 1;
   control[CONTROL.interrupt] = STOP.none;
-  const base = new ResultData(engine, options, false).outcomes({
+  const base = new ResultData(engine, options, "checks and actions").outcomes({
     growing: "",
     storedBytes: 0,
     isOnDisk: false,

@@ -7,7 +7,6 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { SearchOnce } from "../../../src/check/attempts/run-attempts.ts";
 import type { CheckReport } from "../../../src/report/formats/json.ts";
-import type { ReportedNote } from "../../../src/report/notes.ts";
 
 export const EXECUTORS = "local-cluster[2,1,1024]";
 
@@ -43,20 +42,13 @@ function lasting(report: CheckReport): Lasting {
     summary: _________,
     assumed = [],
     conclusion,
-    notes,
     ...rest
   } = report;
   return {
     ...rest,
-    ...(notes && { notes: notes.map(withoutReason) }),
     assumed: withoutAudit(assumed),
     ...(conclusion && { conclusion: { ...conclusion, assumed: withoutAudit(conclusion.assumed) } }),
   };
-}
-
-/** Only a search in memory says why an action is never enabled. */
-function withoutReason(note: ReportedNote): ReportedNote {
-  return note.kind === "never-enabled" ? { ...note, message: note.name, remedy: "" } : note;
 }
 
 /** Only a search on Spark has a short audit, which assumes the states that it has not reached. */
