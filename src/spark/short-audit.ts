@@ -2,9 +2,10 @@
  * The audit needs all evaluations in one process, but on a cluster each process sees only some. So a short search on this
  * machine audits the first states, before Spark starts.
  */
+import { EMPTY_BUDGET } from "../engine/evaluation/refused-actions.ts";
 import { objectionOfAttempt, resultOfAttempt, type SearchOutcome } from "../search/attempt/outcome.ts";
 import type { SearchHooks, SearchOptions, UnloadedSpec } from "../search/options.ts";
-import type { ShortAudit } from "../search/result.ts";
+import type { SearchResult, ShortAudit } from "../search/result.ts";
 import { searchInThreads } from "../search/search.ts";
 
 /** This many states usually take less time than the start of Spark. */
@@ -13,12 +14,17 @@ const STATES_MAX = 200_000;
 /** Only a spec that seldom reuses an evaluation meets this limit. */
 const SECONDS_MAX = 120;
 
+export interface Audited {
+  readonly audit: ShortAudit;
+  readonly whyNever: SearchResult["whyNever"];
+}
+
 /** Returns how far the audit went, or the outcome with which it ends this attempt. */
 export async function auditFirstStates(
   spec: UnloadedSpec,
   { splitFrom, ...options }: SearchOptions,
   { signal, onObserved }: SearchHooks,
-): Promise<{ readonly audit: ShortAudit } | { readonly refusal: SearchOutcome }> {
+): Promise<Audited | { readonly refusal: SearchOutcome }> {
   const statesMax = Math.min(options.statesMax ?? STATES_MAX, STATES_MAX);
   // One worker stops at the same state in every run, so a resumed search gets the same plan.
   const short = { ...options, audit: true, workers: 1, statesMax, secondsMax: SECONDS_MAX };
@@ -26,8 +32,22 @@ export async function auditFirstStates(
     ...(signal && { signal }),
     ...(onObserved && { onObserved }),
   });
-  const { failure, states, isAtEnd, stopped } = resultOfAttempt(outcome);
+  const { failure, states, isAtEnd, stopped, whyNever } = resultOfAttempt(outcome);
   if (failure !== null || objectionOfAttempt(outcome) !== null || stopped?.by === "interrupt")
     return { refusal: outcome };
-  return { audit: { states: states.distinct, isComplete: isAtEnd && states.queued === 0 } };
+  return { audit: { states: states.distinct, isComplete: isAtEnd && states.queued === 0 }, whyNever };
+}
+
+/**
+ * The levels that dscheck 0.10.0 has stored do not say why an action was disabled. If the first states show that it spends
+ * a budget of 0, the whole search would give the same reason.
+ */
+export function withAudit<Result extends Pick<SearchResult, "coverage" | "whyNever">>(
+  result: Result,
+  { audit, whyNever = {} }: Audited,
+): Result & Pick<SearchResult, "shortAudit"> {
+  const certain = Object.entries(whyNever).filter(
+    ([name, why]) => why.startsWith(EMPTY_BUDGET) && result.coverage.actions[name]?.enabled === 0,
+  );
+  return { ...result, shortAudit: audit, whyNever: { ...Object.fromEntries(certain), ...result.whyNever } };
 }

@@ -31,7 +31,7 @@ import type { SparkJob } from "./expanding-program.ts";
 import type { Notify } from "./setup/executors.ts";
 import type { ClusterStorage } from "./setup/partitions.ts";
 import { StorageLock } from "./setup/storage-lock.ts";
-import { auditFirstStates } from "./short-audit.ts";
+import { auditFirstStates, withAudit } from "./short-audit.ts";
 import { type LocalSearch, openCluster } from "./spark-cluster.ts";
 import {
   DIST_URL,
@@ -148,7 +148,7 @@ export async function searched(
     for (const observation of notebook.observations) onObserved?.(observation);
     const spent = { seconds: seconds(), peakBytes: process.memoryUsage.rss() };
     const counted = { ...resultOnCluster(found, { ...options, workers }, spent), spark };
-    const result = audited === null ? counted : { ...counted, shortAudit: audited.audit };
+    const result = audited === null ? counted : withAudit(counted, audited);
     return outcomeOf(symmetryOff === null ? result : { ...result, symmetryOff }, found.failure);
   } finally {
     await thread.end();

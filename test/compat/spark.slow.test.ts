@@ -180,6 +180,20 @@ describe.skipIf(NO_SPARK)("a stored search", () => {
     });
   });
 
+  test("without the actions' records, as of 0.10.0, has no doubt about a fault that is off", async () => {
+    const spec = counter(
+      "",
+      "5",
+      `const restarts = m.faultBudget("restarts", 0);
+      m.action("Restart", (s) => s.get(x) === 1 && s.spend(restarts).set(x, 0));`,
+    );
+    const storage = empty();
+    expect(await run(`${spec} --max-states 4`, storage, { here: 1 })).toMatchObject({ code: 152 });
+    for (const [depth, commit] of storage.commits.entries())
+      storage.commits[depth] = { ...commit, progressed: { ...commit.progressed, refused: undefined } };
+    expect(await run(spec, storage, { here: 1 })).toMatchObject(holds(5));
+  });
+
   test("remembers which functions its executors have called", { tags: "costly" }, async () => {
     const spec = counter(
       "",
