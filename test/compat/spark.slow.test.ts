@@ -189,8 +189,10 @@ describe.skipIf(NO_SPARK)("a stored search", () => {
     );
     const storage = empty();
     expect(await run(`${spec} --max-states 4`, storage, { here: 1 })).toMatchObject({ code: 152 });
-    for (const [depth, commit] of storage.commits.entries())
-      storage.commits[depth] = { ...commit, progressed: { ...commit.progressed, refused: undefined } };
+    for (const [depth, commit] of storage.commits.entries()) {
+      const { refused: _, ...progressed } = commit.progressed;
+      storage.commits[depth] = { ...commit, progressed };
+    }
     expect(await run(spec, storage, { here: 1 })).toMatchObject(holds(5));
   });
 

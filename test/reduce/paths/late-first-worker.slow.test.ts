@@ -7,8 +7,8 @@ import { SITUATIONS, type SituationName } from "./situations/all.ts";
 /** The audit counts the evaluations of one worker. */
 function findingsOf(result: ReturnType<typeof byPaths>) {
   if (typeof result === "string") return result;
-  const { properties, violations, paths, coverage, whyNever, specWarnings } = result;
-  return { properties, violations, paths, coverage, whyNever, specWarnings };
+  const { properties, violations, paths, actions, bounds, whyNever, specWarnings } = result;
+  return { properties, violations, paths, actions, bounds, whyNever, specWarnings };
 }
 
 test.for(Object.keys(SITUATIONS) as SituationName[])("%s", (name) => {
