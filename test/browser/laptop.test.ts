@@ -69,7 +69,7 @@ const atStep = (page: Page, step: number) => page.locator(".count", { hasText: `
 
 /** The terminal prints a size as a row of a table, and the page as a sentence. */
 const asInTable = (text: string) =>
-  text.replace(/^(holds|skipped)(?: \(([^)]*)\))?:/, "$1 $2").replace("  ", " ");
+  text.replace(/^(holds|skipped)(?: \(([^)]*)\))?:(?! met$)/, "$1 $2").replace("  ", " ");
 
 /** Returns the paragraphs of the summary, after it has compared each with the terminal. */
 async function summaryOf(page: Page, name: string): Promise<string> {
@@ -121,6 +121,14 @@ describe("the address", () => {
     await atStep(page, 7);
     await page.getByRole("button", { name: "Next step" }).click();
     await page.waitForURL(link.replace("s=7", "s=8"));
+  });
+
+  test("a new address counts, even if the page overwrites it before the browser reports the change", async () => {
+    const page = await open("bug", "#v=1&s=7");
+    await atStep(page, 7);
+    await page.evaluate('location.hash = "#v=1&s=3"; history.replaceState(null, "", "#v=1&s=7")');
+    await atStep(page, 3);
+    await page.waitForURL(/s=3$/);
   });
 
   test("a reload says that an opened report is gone, and does not select its step in another trace", async () => {

@@ -20,7 +20,8 @@ export async function followAddress(ui: UiState, source: ReportSource): Promise<
       if (location.hash !== address) history.replaceState(null, "", address);
     }, DEBOUNCE_MS);
   });
-  addEventListener("hashchange", () => void show(location.hash));
+  // The timer may have overwritten the new address before this event arrives.
+  addEventListener("hashchange", ({ newURL }) => void show(new URL(newURL).hash));
 
   /** Opens the run first, because opening a run selects its last step. */
   async function show(address: string): Promise<void> {
