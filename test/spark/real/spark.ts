@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { SearchOnce } from "../../../src/check/attempts/run-attempts.ts";
 import type { CheckReport } from "../../../src/report/formats/json.ts";
+import type { ReportedNote } from "../../../src/report/notes.ts";
 
 export const EXECUTORS = "local-cluster[2,1,1024]";
 
@@ -42,13 +43,20 @@ function lasting(report: CheckReport): Lasting {
     summary: _________,
     assumed = [],
     conclusion,
+    notes,
     ...rest
   } = report;
   return {
     ...rest,
+    ...(notes && { notes: notes.map(withoutUnsentType) }),
     assumed: withoutAudit(assumed),
     ...(conclusion && { conclusion: { ...conclusion, assumed: withoutAudit(conclusion.assumed) } }),
   };
+}
+
+/** Only a search in memory has all messages, and so can name a type that is never sent. */
+function withoutUnsentType(note: ReportedNote): ReportedNote {
+  return { ...note, message: note.message.replace(/(is never enabled: no message) .*/, "$1") };
 }
 
 /** Only a search on Spark has a short audit, which assumes the states that it has not reached. */
