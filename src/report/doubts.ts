@@ -143,9 +143,12 @@ function isExempt(
     why?.match(/[^\s(]+(?==0[,)])/g)?.includes(budget) === true;
   if (off.some(({ name }) => blocks(whyNever?.[action.name], name))) return true;
   if (!action.fault || off.length === 0 || off.length < budgets.length) return false;
+  if (action.needsBudget) return true;
+  // Without the reasons, nothing shows which budgets were tried.
+  if (whyNever?.[action.name] === undefined) return false;
   // Its guard is false, so the search has not seen its budget. A helper may spend one that no other action has tried.
-  const reasons = Object.values(whyNever ?? {});
-  return action.needsBudget === true || off.some(({ name }) => !reasons.some((why) => blocks(why, name)));
+  const reasons = Object.values(whyNever);
+  return off.some(({ name }) => !reasons.some((why) => blocks(why, name)));
 }
 
 export function neverEnabledOf({ declared, startAfter = [] }: RunInfo, result: SearchResult): Note[] {

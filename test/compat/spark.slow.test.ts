@@ -180,20 +180,43 @@ describe.skipIf(NO_SPARK)("a stored search", () => {
     });
   });
 
-  test("without the actions' records, as of 0.10.0, has no doubt about a fault that is off", async () => {
-    const spec = counter(
-      "",
-      "5",
-      `const restarts = m.faultBudget("restarts", 0);
-      m.action("Restart", (s) => s.get(x) === 1 && s.spend(restarts).set(x, 0));`,
-    );
-    const storage = empty();
-    expect(await run(`${spec} --max-states 4`, storage, { here: 1 })).toMatchObject({ code: 152 });
-    for (const [depth, commit] of storage.commits.entries()) {
-      const { refused: _, ...progressed } = commit.progressed;
-      storage.commits[depth] = { ...commit, progressed };
+  describe("without the actions' records, as of 0.10.0,", () => {
+    async function storedWithoutRecords(line: string): Promise<Storage> {
+      const storage = empty();
+      await run(line, storage, { here: 1 });
+      for (const [depth, commit] of storage.commits.entries()) {
+        const { refused: _, ...progressed } = commit.progressed;
+        storage.commits[depth] = { ...commit, progressed };
+      }
+      return storage;
     }
-    expect(await run(spec, storage, { here: 1 })).toMatchObject(holds(5));
+
+    test("has no doubt about a fault that is off", async () => {
+      const spec = counter(
+        "",
+        "5",
+        `const restarts = m.faultBudget("restarts", 0);
+        m.action("Restart", (s) => s.get(x) === 1 && s.spend(restarts).set(x, 0));`,
+      );
+      const storage = await storedWithoutRecords(`${spec} --max-states 4`);
+      expect(storage.commits).toHaveLength(4);
+      expect(await run(spec, storage, { here: 1 })).toMatchObject(holds(5));
+    });
+
+    test("keeps the doubt about a false guard, if the audit ends before any fault is tried", async () => {
+      const spec = counter(
+        "",
+        "8",
+        `const restarts = m.faultBudget("restarts", 0);
+        m.action("Restart", (s) => s.get(x) === 7 && s.spend(restarts).set(x, 0), { fault: true });
+        m.action("Dead", (s) => s.get(x) === 9 && s.set(x, 0), { fault: true });`,
+      );
+      const storage = await storedWithoutRecords(spec);
+      expect(await run(`${spec} --max-states 4`, storage, { here: 1 })).toMatchObject({
+        code: 15,
+        notes: [expect.stringContaining("never-enabled:Dead")],
+      });
+    });
   });
 
   test("remembers which functions its executors have called", { tags: "costly" }, async () => {
