@@ -139,16 +139,25 @@ function isExempt(
   // The line `Faults` names the spec's own faults that are off.
   const budgets = bounds.filter(({ kind }) => kind === "fault");
   const off = budgets.filter(({ limit }) => limit === 0);
-  const blocks = (why: string | undefined, budget: string): boolean =>
-    why?.match(/[^\s(]+(?==0[,)])/g)?.includes(budget) === true;
-  if (off.some(({ name }) => blocks(whyNever?.[action.name], name))) return true;
+  if (namesFaultThatIsOff(whyNever?.[action.name], bounds)) return true;
   if (!action.fault || off.length === 0 || off.length < budgets.length) return false;
   if (action.needsBudget) return true;
   // Without the reasons, nothing shows which budgets were tried.
   if (whyNever?.[action.name] === undefined) return false;
   // Its guard is false, so the search has not seen its budget. A helper may spend one that no other action has tried.
   const reasons = Object.values(whyNever);
-  return off.some(({ name }) => !reasons.some((why) => blocks(why, name)));
+  return off.some(({ name }) => !reasons.some((why) => namesEmptyLimit(why, name)));
+}
+
+/** `why` is the reason why an action is never enabled. */
+export function namesFaultThatIsOff(why: string | undefined, bounds: SearchResult["bounds"]): boolean {
+  return bounds.some(
+    ({ kind, name, limit }) => kind === "fault" && limit === 0 && namesEmptyLimit(why, name),
+  );
+}
+
+function namesEmptyLimit(why: string | undefined, limit: string): boolean {
+  return why?.match(/[^\s(]+(?==0[,)])/g)?.includes(limit) === true;
 }
 
 export function neverEnabledOf({ declared, startAfter = [] }: RunInfo, result: SearchResult): Note[] {

@@ -2,7 +2,7 @@
  * The audit needs all evaluations in one process, but on a cluster each process sees only some. So a short search on this
  * machine audits the first states, before Spark starts.
  */
-import { EMPTY_BUDGET } from "../engine/evaluation/refused-actions.ts";
+import { namesFaultThatIsOff } from "../report/doubts.ts";
 import { objectionOfAttempt, resultOfAttempt, type SearchOutcome } from "../search/attempt/outcome.ts";
 import type { SearchHooks, SearchOptions, UnloadedSpec } from "../search/options.ts";
 import type { SearchResult, ShortAudit } from "../search/result.ts";
@@ -40,14 +40,14 @@ export async function auditFirstStates(
 
 /**
  * The levels that dscheck 0.10.0 has stored do not say why an action was disabled. If the first states show that it spends
- * a budget of 0, the whole search would give the same reason.
+ * the budget of a fault that is off, the whole search would show that too. Other reasons may change with further states.
  */
-export function withAudit<Result extends Pick<SearchResult, "coverage" | "whyNever">>(
+export function withAudit<Result extends Pick<SearchResult, "bounds" | "coverage" | "whyNever">>(
   result: Result,
   { audit, whyNever = {} }: Audited,
 ): Result & Pick<SearchResult, "shortAudit"> {
   const certain = Object.entries(whyNever).filter(
-    ([name, why]) => why.startsWith(EMPTY_BUDGET) && result.coverage.actions[name]?.enabled === 0,
+    ([name, why]) => namesFaultThatIsOff(why, result.bounds) && result.coverage.actions[name]?.enabled === 0,
   );
   return { ...result, shortAudit: audit, whyNever: { ...Object.fromEntries(certain), ...result.whyNever } };
 }

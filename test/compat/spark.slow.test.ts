@@ -203,13 +203,18 @@ describe.skipIf(NO_SPARK)("a stored search", () => {
       expect(await run(spec, storage, { here: 1 })).toMatchObject(holds(5));
     });
 
-    test("keeps the doubt about a false guard, if the audit ends before any fault is tried", async () => {
+    test.each([
+      ["a false guard", "s.get(x) === 9 && s.set(x, 0)"],
+      ["an empty budget that is no fault", "ask(s)"],
+    ])("keeps the doubt about %s, if the audit ends before any fault is tried", async (_, step) => {
       const spec = counter(
         "",
         "8",
         `const restarts = m.faultBudget("restarts", 0);
         m.action("Restart", (s) => s.get(x) === 7 && s.spend(restarts).set(x, 0), { fault: true });
-        m.action("Dead", (s) => s.get(x) === 9 && s.set(x, 0), { fault: true });`,
+        const requests = m.budget("requests", 0);
+        const ask = (s) => s.spend(requests).set(x, 0);
+        m.action("Dead", (s) => ${step}, { fault: true });`,
       );
       const storage = await storedWithoutRecords(spec);
       expect(await run(`${spec} --max-states 4`, storage, { here: 1 })).toMatchObject({
