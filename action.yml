@@ -95,13 +95,13 @@ runs:
         printf '%s\n' "job=$job" "use=$use" "suffix=$suffix" >> "$GITHUB_OUTPUT"
 
     - if: inputs.node-version != ''
-      uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+      uses: actions/setup-node@8fccf151e3ba8038c300f83b40c8fd1e94f9c5ce # v7.2.0
       with:
         node-version: ${{ inputs.node-version }}
         package-manager-cache: false
 
     - if: inputs.cache == 'true'
-      uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+      uses: actions/cache/restore@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
       with:
         path: ${{ inputs.working-directory }}/node_modules/.cache/dscheck
         key: dscheck-${{ runner.os }}-${{ github.job }}-matrix${{ steps.names.outputs.job }}-${{ github.run_id }}-${{ github.run_attempt }}-${{ steps.names.outputs.use }}
@@ -146,7 +146,7 @@ runs:
 
     # Also after a failure: what did hold need not be checked again, and what is unfinished goes on in the next run.
     - if: ${{ !cancelled() && inputs.cache == 'true' && steps.check.outputs.reports != '' }}
-      uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+      uses: actions/cache/save@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
       with:
         path: ${{ inputs.working-directory }}/node_modules/.cache/dscheck
         key: dscheck-${{ runner.os }}-${{ github.job }}-matrix${{ steps.names.outputs.job }}-${{ github.run_id }}-${{ github.run_attempt }}-${{ steps.names.outputs.use }}
@@ -171,7 +171,7 @@ runs:
         esac
 
     - if: ${{ !cancelled() && inputs.artifact != '' && steps.check.outputs.reports != '' }}
-      uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+      uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
       with:
         name: ${{ inputs.artifact }}${{ inputs.artifact == 'dscheck-report' && steps.names.outputs.suffix || '' }}
         path: ${{ steps.reports.outputs.path }}
@@ -185,6 +185,6 @@ runs:
       run: echo "::notice title=dscheck::Some checks did not finish, so code scanning keeps the findings of the last run."
 
     - if: ${{ !cancelled() && inputs.upload-sarif == 'true' && steps.check.outputs.verdict != '' && steps.check.outputs.verdict != 'not-run' && steps.check.outputs.complete != 'false' }}
-      uses: github/codeql-action/upload-sarif@5d4e8d1aca955e8d8589aabd499c5cae939e33c7 # v4.31.9
+      uses: github/codeql-action/upload-sarif@536ab0cf61cdc964bbc218ac93b5274e7c297b2c # v4.39.7
       with:
         sarif_file: ${{ steps.reports.outputs.path }}/results.sarif

@@ -2,12 +2,11 @@
 // Imports dscheck only where it can run: an old Node.js would end with an error in one of the packages.
 import { existsSync } from "node:fs";
 
-const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
 const entry = new URL("../dist/cli/main.js", import.meta.url);
 
 // The versions of "engines" in package.json.
-if (major < 20 || major === 21 || (major === 20 && minor < 19) || (major === 22 && minor < 12)) {
-  refuse(`requires Node.js 20.19, 22.12 or later; found ${process.versions.node}`);
+if (Number.parseInt(process.versions.node, 10) < 26) {
+  refuse(`requires Node.js 26 or later; found ${process.versions.node}`);
 } else if (process.versions.pnp !== undefined) {
   refuse("Yarn Plug'n'Play is not supported; run yarn config set nodeLinker node-modules, then yarn install");
 } else if (existsSync(entry)) {

@@ -20,7 +20,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: ["20.19", "24", "26"]
+        node: ["26"]
         shard: [quick, tools, slow-1/4, slow-2/4, slow-3/4, slow-4/4, suite]
     steps:
       - uses: actions/checkout@v7

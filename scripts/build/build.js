@@ -24,8 +24,10 @@ if (isBuilt(root)) {
   // Otherwise the output of deleted source files would be packed too.
   await rm(join(root, "dist"), { recursive: true, force: true });
   const compiler = join(root, "node_modules/typescript/bin/tsc");
-  const { status } = spawnSync(process.execPath, [compiler, "-p", "tsconfig.build.json"], {
+  // The type check would take three quarters of the compiler's time, and changes no output. `npm run types` does it.
+  const { status } = spawnSync(process.execPath, [compiler, "-p", "tsconfig.build.json", "--noCheck"], {
     cwd: root,
+    env: { ...process.env, GOGC: "400" },
     stdio: "inherit",
   });
   if (status !== 0) process.exit(status ?? 1);

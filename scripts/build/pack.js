@@ -72,7 +72,7 @@ const { metafile } = await build({
   metafile: true,
   format: "esm",
   platform: "node",
-  target: "node20",
+  target: "node26",
   // esbuild is a native program. The other two are large and seldom needed.
   external: ["esbuild", "xmlbuilder2", "yaml"],
   // Its main file hides its imports from a bundler.

@@ -13,7 +13,7 @@ import {
 } from "node:fs";
 import { dirname, join } from "node:path";
 import { gunzipSync } from "node:zlib";
-import { create, extract, Parser } from "tar";
+import { createSync, entriesSync, extractSync, WriteEntry } from "tar";
 
 /** A mistake of the caller, or a file that the caller must repair. */
 export class ArchiveError extends Error {}
@@ -31,21 +31,12 @@ export function pack(directory, archive) {
   const isDirectory = statSync(directory, { throwIfNoEntry: false })?.isDirectory();
   const names = isDirectory ? filesBelow(directory) : [];
   if (names.length === 0) throw new ArchiveError(`${directory} is not a directory with files`);
-  create(
-    {
-      file: archive,
-      cwd: directory,
-      sync: true,
-      strict: true,
-      gzip: { level: 9 },
-      portable: true,
-      follow: true,
-      mtime: FILE_TIME,
-      // With more than one link, tar would store the second name of a file without its content.
-      onWriteEntry: ({ stat }) => Object.assign(stat ?? {}, { mode: FILE_MODE, nlink: 1 }),
-    },
-    names,
+  // From a path, tar would store the second name of a hard link without its content.
+  const entries = names.map(
+    (path) =>
+      new WriteEntry({ path, mode: FILE_MODE, mtime: FILE_TIME }, readFileSync(join(directory, path))),
   );
+  createSync({ file: archive, strict: true, gzip: { level: 9 }, portable: true }, entries);
 }
 
 /**
@@ -65,16 +56,8 @@ export function hashOf(archive) {
 export function contentsOf(archive) {
   /** @type {Map<string, Buffer>} */
   const contents = new Map();
-  const parser = new Parser({
-    strict: true,
-    onReadEntry(entry) {
-      /** @type {Buffer[]} */
-      const chunks = [];
-      entry.on("end", () => contents.set(entry.path, Buffer.concat(chunks)));
-      entry.on("data", (chunk) => chunks.push(chunk));
-    },
-  });
-  parser.end(gunzipSync(readFileSync(archive)));
+  for (const entry of entriesSync(gunzipSync(readFileSync(archive)), { strict: true }))
+    contents.set(entry.path, Buffer.from(entry.bytes()));
   return contents;
 }
 
@@ -111,7 +94,7 @@ function extractAtomically(archive, directory, staging) {
   const copy = join(own, "copy");
   try {
     mkdirSync(copy);
-    extract({ file: archive, cwd: copy, sync: true, strict: true, preserveOwner: false });
+    extractSync({ file: archive, cwd: copy, strict: true, preserveOwner: false });
     renameSync(copy, directory);
   } catch (error) {
     // The rename fails if another process was faster. The error code depends on the system.

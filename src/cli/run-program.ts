@@ -1,6 +1,6 @@
 /** Runs a tool such as npm or Maven. On Windows these are batch files, which Node.js neither finds nor starts. */
 import type { SpawnSyncOptions, SpawnSyncReturns } from "node:child_process";
-import spawn from "cross-spawn";
+import { spawnSync } from "cross-spawn";
 
 export interface ProgramResult extends SpawnSyncReturns<string> {
   /** Whether the program was not found. */
@@ -16,7 +16,7 @@ export function runProgram(
   words: readonly string[],
   options: SpawnSyncOptions = {},
 ): ProgramResult {
-  const result = spawn.sync(program, words, { ...options, encoding: "utf8" });
+  const result = spawnSync(program, words, { ...options, encoding: "utf8" });
   const errorCode = (result.error as NodeJS.ErrnoException | undefined)?.code;
   return { ...result, isMissing: errorCode === "ENOENT" || result.status === UNKNOWN_COMMAND };
 }

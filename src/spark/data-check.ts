@@ -3,7 +3,6 @@
  * search different models. Data that cannot be compared gets a note. Runs on the main thread.
  */
 import { readFileSync } from "node:fs";
-import { literalPattern } from "../base/text/regexp.ts";
 import { isHashOf, keyedHash } from "../check/load/keyed-hashes.ts";
 import { READING_MODULES } from "../check/load/metafile.ts";
 import { isTla } from "../check/options/tla-files.ts";
@@ -103,8 +102,7 @@ export function unrecordedData(
     .map(([name]) => name)
     .find(
       (name) =>
-        !isReadByNode(name) &&
-        (name in process.env || new RegExp(`\\b${literalPattern(name)}\\b`).test(code)),
+        !isReadByNode(name) && (name in process.env || new RegExp(`\\b${RegExp.escape(name)}\\b`).test(code)),
     );
   return format === 1 && variable !== undefined ? `the executors' value of ${variable}` : null;
 }

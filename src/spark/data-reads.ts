@@ -59,11 +59,13 @@ export function watchFiles(copies: FileCopies): void {
     return encoding ? bytes.toString(encoding) : bytes;
   }
   function watchedSync(path: fs.PathOrFileDescriptor, options?: ReadOptions): string | Buffer {
-    return isCalledBySpec(watchedSync) ? contentOf(path, options) : readFileSync(path, options);
+    return isCalledBySpec(watchedSync)
+      ? contentOf(path, options)
+      : readFileSync(path, typeof options === "string" ? { encoding: options } : (options ?? {}));
   }
   async function watched(path: fs.PathLike, options?: ReadOptions): Promise<string | Buffer> {
     const isPath = typeof path === "string" || path instanceof URL || Buffer.isBuffer(path);
-    return isPath && isCalledBySpec(watched) ? contentOf(path, options) : readFile(path, options);
+    return isPath && isCalledBySpec(watched) ? contentOf(path, options) : readFile(path, options ?? {});
   }
   Object.assign(fs, { readFileSync: watchedSync });
   Object.assign(fs.promises, { readFile: watched });

@@ -1,5 +1,5 @@
 /** Numbers as people write them, and texts that are none. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { positiveNumber, wholeNumber } from "../../src/base/numbers.ts";
 
@@ -24,9 +24,9 @@ describe("whole numbers", () => {
     ["", null],
   ])("%j", (text, number) => expect(wholeNumber(text)).toBe(number));
 
-  test("in groups of any length", () => {
+  test("in groups of any length", async () => {
     const grouped = fc.tuple(fc.maxSafeInteger(), fc.integer({ min: 1, max: 5 }));
-    fc.assert(
+    await fc.assert(
       fc.property(grouped, ([number, length]) => {
         const text = String(number).replaceAll(new RegExp(`(?<=\\d)(?=(?:\\d{${length}})+$)`, "g"), "_");
         expect(wholeNumber(text)).toBe(Number(text.replaceAll("_", "")));
@@ -35,9 +35,9 @@ describe("whole numbers", () => {
     );
   });
 
-  test("any other text is refused, or has the value that JavaScript gives it", () => {
+  test("any other text is refused, or has the value that JavaScript gives it", async () => {
     const letters = fc.string({ unit: fc.constantFrom(..."0123456789_.e+-, x"), maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(letters, (text) => {
         const number = wholeNumber(text);
         if (number !== null) expect(number).toBe(Number(text.replaceAll("_", "")));

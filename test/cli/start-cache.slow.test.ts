@@ -63,8 +63,7 @@ test("a missing cache is filled", () => {
   expect(expected.code).toBe(0);
   expect(cold).toEqual(expected);
   const kinds = new Set(Object.keys(filesIn(FILLED)).map((name) => name.split("-")[0]));
-  const hasNodeCache = !process.version.startsWith("v20.");
-  expect([...kinds].sort()).toEqual(["bytecode", "lint", ...(hasNodeCache ? ["node"] : [])]);
+  expect([...kinds].sort()).toEqual(["bytecode", "lint", "node"]);
 });
 
 test("a second run can use all entries, so it writes none", () => {

@@ -17,24 +17,24 @@ function versionWith(node: string, pnp?: string): { readonly code: number | null
   return { code: status, stderr };
 }
 
-test.each(["18.20.5", "20.18.3", "21.7.3", "22.11.0"])("Node.js %s is refused", (node) => {
-  const stderr = `dscheck: requires Node.js 20.19, 22.12 or later; found ${node}\n`;
+test.each(["20.19.0", "24.15.0", "25.9.0"])("Node.js %s is refused", (node) => {
+  const stderr = `dscheck: requires Node.js 26 or later; found ${node}\n`;
   expect(versionWith(node)).toEqual({ code: 153, stderr });
 });
 
-test.each(["20.19.0", "22.12.0", "23.0.0", "100.0.0"])("Node.js %s is not", (node) => {
+test.each(["26.0.0", "100.0.0"])("Node.js %s is not", (node) => {
   expect(versionWith(node)).toEqual({ code: 0, stderr: "" });
 });
 
 test("Yarn's Plug'n'Play is refused, with what to do", () => {
   const stderr =
     "dscheck: Yarn Plug'n'Play is not supported; run yarn config set nodeLinker node-modules, then yarn install\n";
-  expect(versionWith("22.12.0", "3")).toEqual({ code: 153, stderr });
+  expect(versionWith("26.0.0", "3")).toEqual({ code: 153, stderr });
 });
 
 test("package.json asks for the same versions", () => {
   const { engines } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")) as { engines: unknown };
-  expect(engines).toEqual({ node: "^20.19.0 || ^22.12.0 || >=23" });
+  expect(engines).toEqual({ node: ">=26" });
 });
 
 test.each([

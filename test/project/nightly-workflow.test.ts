@@ -53,12 +53,12 @@ test("it restores the next seed before the written specs, and saves it also afte
   const at = steps.findIndex(({ run }) => run === ".ci/full --anew written-specs");
   const [restore, , save] = steps.slice(at - 1) as [Step, Step, Step];
   expect(save).toEqual({
-    uses: "actions/cache/save@v5",
+    uses: "actions/cache/save@v6",
     if: "always()",
     with: { path: SEED_FILE, key: expect.stringMatching(/^next-seed-.*run_id.*run_attempt/) },
   });
   expect(restore).toEqual({
-    uses: "actions/cache/restore@v5",
+    uses: "actions/cache/restore@v6",
     with: { ...save.with, "restore-keys": "next-seed-" },
   });
 });

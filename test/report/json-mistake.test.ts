@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { jsonMistake } from "../../src/report/json-mistake.ts";
 
@@ -21,9 +21,9 @@ test.each([
   expect(jsonMistake(text)).toBe(mistake);
 });
 
-test("it finds a mistake exactly where JSON.parse refuses a text", () => {
+test("it finds a mistake exactly where JSON.parse refuses a text", async () => {
   const piece = fc.constantFrom(...'{}[]",:\\ \n0-.eu', "", "true");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.json({ maxDepth: 2 }), fc.nat(), fc.nat(2), piece, (json, n, removed, added) => {
       const at = n % json.length;
       const text = json.slice(0, at) + added + json.slice(at + removed);

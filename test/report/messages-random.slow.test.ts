@@ -1,6 +1,6 @@
 /** Messages followed along random walks of models: what is on its way at the end is what the networks hold. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Stepper } from "../../src/engine/step/stepper.ts";
 import type { TraceStep } from "../../src/engine/step/trace.ts";

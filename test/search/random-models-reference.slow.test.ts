@@ -2,7 +2,7 @@
  * The search against the reference search, which shares nothing with it but the spec's functions, on random specs: with one worker,
  * without symmetry. random-models.slow.test.ts has the oracle, symmetry and worker threads.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { RuleError } from "../../src/spec/errors.ts";
 import type { Model } from "../../src/spec/model/model.ts";
@@ -27,8 +27,8 @@ function referenceRun(model: Model, depthMax: number | null): ReferenceResult {
 test("agrees with the reference search on counts by depth, violations and reachability", {
   tags: "costly",
   timeout: TIMEOUT_MS,
-}, () => {
-  fc.assert(
+}, async () => {
+  await fc.assert(
     fc.property(table, (made) => {
       const text = JSON.stringify(made);
       const model = modelOf((m) => declareTable(m, JSON.parse(text) as Table));

@@ -7,7 +7,7 @@
  * second), another seed with DSCHECK_SEED.
  */
 // @module-tag costly
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { declareTable, type Table } from "../fixtures/random-spec.ts";
 import { expectOutcomes, expectResult, expectTraces } from "../support/agreement.ts";
@@ -31,8 +31,8 @@ afterAll(() => spec.dispose());
 describe("one worker", () => {
   test("agrees with the oracle on random specs, with and without symmetry", {
     timeout: TIMEOUT_MS,
-  }, () => {
-    fc.assert(
+  }, async () => {
+    await fc.assert(
       fc.property(table, (made) => {
         const text = JSON.stringify(made);
         const model = modelOf((m) => declareTable(m, JSON.parse(text) as Table));

@@ -2,7 +2,7 @@
  * A search whose levels are expanded by processes that know nothing of each other finds what it finds in memory: counts,
  * levels, verdicts and traces.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import cases, { CASE_NAMES } from "../fixtures/engine-cases.ts";
 import lateReads from "../fixtures/late-reads.ts";

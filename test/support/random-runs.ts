@@ -2,7 +2,7 @@
  * How many random specs are searched, and what is printed of the first that fails. More with DSCHECK_RANDOM=1000, another seed with
  * DSCHECK_SEED.
  */
-import type fc from "fast-check";
+import type * as fc from "fast-check";
 import type { Table } from "../fixtures/random-spec.ts";
 import { ALL_OUTSIDE } from "./all-outside.ts";
 
@@ -18,7 +18,8 @@ export const STATES_MAX = 700;
 
 /** The check of a seed that failed is repeated with what this prints. */
 export function parameters(runs: number, endOnFailure: boolean): fc.Parameters<[Table]> {
-  return { seed: SEED, examples: [[ALL_OUTSIDE]], numRuns: runs + 1, endOnFailure, reporter };
+  const reporting = { noDefaultPlugins: true, plugins: [() => ({ onAllRunsComplete: reporter })] };
+  return { seed: SEED, examples: [[ALL_OUTSIDE]], numRuns: runs + 1, endOnFailure, ...reporting };
 }
 
 function reporter(details: fc.RunDetails<[Table]>): void {

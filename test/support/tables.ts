@@ -1,5 +1,5 @@
 /** Random tables for test/fixtures/random-spec.ts. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { LOOK_COUNT, NAMING_COUNT, SERVERS, WAY_COUNT } from "../fixtures/random-server.ts";
 import {
   type ActionLeaf,

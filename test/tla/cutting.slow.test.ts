@@ -2,7 +2,7 @@
  * Cutting variables and dividing formulas never changes a result. Random specifications are searched by the engine, and by a
  * plain search over whole values. Some actions wait for more steps than the sample takes, so their values are unforeseen.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Frame } from "../../src/tla/compile/frame.ts";
 import { type VariableValues, valuesIn } from "../../src/tla/model/sample.ts";
@@ -103,13 +103,23 @@ function search(one: TlaCase, cut: boolean): ReturnType<typeof plainSearch> {
   return { generated, distinct, violated: violations.map(({ property }) => String(property)).sort() };
 }
 
-test("random specs have the same results with split and whole variables", { tags: "costly" }, () => {
+test("random specs have the same results with split and whole variables", { tags: "costly" }, async () => {
   const actions = fc.array(fc.tuple(GUARDS, CHANGES), { minLength: 2, maxLength: 3 });
-  const agrees = fc.property(actions, INVARIANTS, STEPS, fc.constantFrom(0, 88), (...chosen) => {
-    const one = caseOf(...chosen);
-    expect(search(one, true)).toEqual(plainSearch(one));
-    const symmetric = { ...one, config: `${one.config} SYMMETRY Alike` };
-    expect(search(symmetric, true)).toEqual(search(symmetric, false));
+  const agrees = fc.property(
+    actions,
+    INVARIANTS,
+    STEPS,
+    fc.constantFrom(0, 88),
+    (chosen, invariant, step, start) => {
+      const one = caseOf(chosen, invariant, step, start);
+      expect(search(one, true)).toEqual(plainSearch(one));
+      const symmetric = { ...one, config: `${one.config} SYMMETRY Alike` };
+      expect(search(symmetric, true)).toEqual(search(symmetric, false));
+    },
+  );
+  await fc.assert(agrees, {
+    seed: 28,
+    numRuns: Number(process.env.TLA_RANDOM_SPECS ?? 4),
+    endOnFailure: true,
   });
-  fc.assert(agrees, { seed: 28, numRuns: Number(process.env.TLA_RANDOM_SPECS ?? 4), endOnFailure: true });
 });

@@ -1,5 +1,5 @@
 /** The shortcuts of a TLA+ search change no result: direct encoding, plain and omitted audits, lazy sets and reused joins. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { List } from "immutable";
 import { describe, expect, test } from "vitest";
 import { Codec } from "../../src/engine/parts/codec.ts";
@@ -92,9 +92,9 @@ Sym == Swaps(N) \cup Swaps(W)
   }));
   const values = type.chain((one) => one);
 
-  test("has the codec's bytes of the stored form, and decodes to the same value", () => {
+  test("has the codec's bytes of the stored form, and decodes to the same value", async () => {
     expect(orbits.map(({ length }) => length).sort((a, b) => a - b)).toEqual([3, 130]);
-    fc.assert(
+    await fc.assert(
       fc.property(values, (value) => {
         const bytes = bytesOf(store.encode(value));
         expect(encoder.encode(value)).toBe(bytes);
@@ -107,8 +107,8 @@ Sym == Swaps(N) \cup Swaps(W)
     );
   });
 
-  test("does so for the list in the fallback cell", () => {
-    fc.assert(
+  test("does so for the list in the fallback cell", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.option(values), { minLength: 1, maxLength: 3 }), (all) => {
         const bytes = bytesOf(List(all.map((one) => (one === null ? null : store.encode(one)))));
         expect(encoder.encode(List(all))).toBe(bytes);

@@ -1,6 +1,6 @@
 /** Modules and configurations: what is accepted, and what errors say. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Program } from "../../src/tla/program.ts";
 import { collectModules } from "../../src/tla/sources.ts";
@@ -57,7 +57,7 @@ test("a file decides before a community module of its name, and two modules may 
   expect(program.constant(program.expression({ file: "input", text: "SimplePath(7)" }))).toBe(7);
 });
 
-test("a damaged module or configuration is loaded, or refused in one line with a place", () => {
+test("a damaged module or configuration is loaded, or refused in one line with a place", async () => {
   const word = fc.oneof(
     fc.constantFrom("", "\n", "x", "<1>", ...KEYWORDS, ...SPELLINGS.keys()),
     fc.string({ unit: "binary", maxLength: 2 }),
@@ -75,10 +75,10 @@ test("a damaged module or configuration is loaded, or refused in one line with a
       if (error !== null) expect(error).toMatch(/^\d+:\d+ [^\n]+$/);
     },
   );
-  fc.assert(damaged, SEEDED);
+  await fc.assert(damaged, SEEDED);
 });
 
-test("nested lists of /\\ and \\/ have the value of their tree", () => {
+test("nested lists of /\\ and \\/ have the value of their tree", async () => {
   type Tree = boolean | { readonly isAnd: boolean; readonly gap: number; readonly items: readonly Tree[] };
   const { tree } = fc.letrec<{ tree: Tree }>((tie) => ({
     tree: fc.oneof(
@@ -102,7 +102,7 @@ test("nested lists of /\\ and \\/ have the value of their tree", () => {
           ),
         );
   const program = programOf(moduleWith(""), CONFIG);
-  fc.assert(
+  await fc.assert(
     fc.property(
       tree,
       (one) =>

@@ -1,5 +1,5 @@
 /** Two states as one tree: what differs is marked, as deep as it lies and no wider. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Itf } from "../../src/engine/step/trace.ts";
 import { same } from "../../src/report/itf.ts";
@@ -88,9 +88,9 @@ test("an empty value, or one without parts, cannot be expanded", () => {
   expect([[1], { a: 1 }, { "#set": [1] }, { "#tup": [1] }].map(hasParts)).toEqual([true, true, true, true]);
 });
 
-test("the marks turn any list exactly into any other", () => {
+test("the marks turn any list exactly into any other", async () => {
   const list = fc.array(fc.integer({ min: 0, max: 3 }), { maxLength: 9 });
-  fc.assert(
+  await fc.assert(
     fc.property(list, list, (before, after) => {
       const items = childrenOf(difference("v", "v", before, after));
       const sides = (side: "before" | "after"): Itf[] =>

@@ -1,5 +1,5 @@
 /** A JSON report as the page opens it: the same trace as the one that the run itself showed. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Itf } from "../../src/engine/step/trace.ts";
 import { errorReport } from "../../src/report/formats/failed-run.ts";
@@ -27,9 +27,9 @@ const { value } = fc.letrec<{ value: Itf }>((tie) => ({
   ),
 }));
 
-test("applying a step's changes to the state before gives the state after", () => {
+test("applying a step's changes to the state before gives the state after", async () => {
   const state = fc.record({ server: value, "server two": value });
-  fc.assert(
+  await fc.assert(
     fc.property(state, state, (before, after) => {
       expect(stateAfter(before, changedByPath(before, after, []), new Map())).toEqual(after);
     }),

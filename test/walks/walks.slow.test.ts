@@ -1,6 +1,6 @@
 /** Random walks, their shrinker and their guides, compared with the reference search on random specs. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import raft from "../../specs/raft.ts";
 import { keysText, parseKeys } from "../../src/check/options/repeat-keys.ts";
@@ -40,9 +40,9 @@ function violationsOf(model: Model) {
 test("walks fail exactly in the small specs that have a violation, and are the same on another engine", {
   tags: "costly",
   timeout: 900_000,
-}, () => {
+}, async () => {
   let holdingCount = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(table, (made) => {
       const model = modelOf((m) => declareTable(m, made));
       // Most random specs fail at once. Walks pass these violations, so that they have to find the deeper ones.
@@ -122,14 +122,14 @@ test("varied models keep to ranges and assumptions, and change neither a fault a
   );
 });
 
-test("any text is either refused as a key, or is printed as itself and leads to states of the model", () => {
+test("any text is either refused as a key, or is printed as itself and leads to states of the model", async () => {
   const model = modelOf((m) => {
     const at = m.cell("at", 0);
     m.action("Next", {}, (s) => s.update(at, (n) => n + 1));
   });
   const system = systemOf(model);
   const rest = fc.string({ unit: fc.constantFrom(..."0001z..-,w") });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(..."wksxnm"), rest, (first, text) => {
       const keys = parseKeys(` ${first}${text.toUpperCase()}\r\n`);
       fc.pre(keys !== null);

@@ -3,7 +3,9 @@
  * commands are the same on every system. The `system` parameters exist for tests.
  */
 import { realpathSync } from "node:fs";
-import path, { type PlatformPath } from "node:path";
+import path from "node:path";
+
+type PlatformPath = typeof path.posix;
 
 export function slashed(file: string, system: PlatformPath = path): string {
   return file.replaceAll(system.sep, "/");

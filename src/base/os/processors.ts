@@ -1,6 +1,6 @@
 /**
- * Counts the usable processors. Node.js 20 ignores a container's limit (libuv reads it only from 1.49 on), so this
- * module reads it. Otherwise a container limited to 2 of 64 processors would start 64 workers that wait for each other.
+ * Counts the usable processors. libuv misses some limits of a container, such as those of cgroups version 1, so this
+ * module reads them. Otherwise a container limited to 2 of 64 processors would start 64 workers that wait for each other.
  */
 import { availableParallelism } from "node:os";
 import { controlGroups } from "./control-groups.ts";

@@ -59,7 +59,7 @@ const buildOptions = () =>
     metafile: true,
     format: "esm",
     platform: "node",
-    target: "node20",
+    target: "node26",
     logLevel: "silent",
   }) satisfies BuildOptions;
 

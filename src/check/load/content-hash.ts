@@ -9,7 +9,6 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { packageVersion } from "../../base/os/version.ts";
-import { literalPattern } from "../../base/text/regexp.ts";
 import { ALL_NAMES, environmentReads } from "../../sanitizer/patches/environment-reads.ts";
 import { readPrinted } from "../../sanitizer/printed.ts";
 import type { BundleFile } from "./bundle.ts";
@@ -27,7 +26,7 @@ export function hashOf(content: string | Uint8Array): string {
  */
 export async function codeHash({ file }: Pick<BundleFile, "file">): Promise<string> {
   const code = await withoutBlanks(readPrinted(file).text);
-  const urls = OWN_URLS.map(literalPattern);
+  const urls = OWN_URLS.map(RegExp.escape);
   // The pieces at odd positions are the URLs. Each is replaced by a number, which cannot collide with a piece of code.
   const pieces = code.split(new RegExp(`(${urls.join("|")})`));
   return hashOf(JSON.stringify(pieces.map((piece, at) => (at % 2 === 0 ? piece : OWN_URLS.indexOf(piece)))));

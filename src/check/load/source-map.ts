@@ -3,7 +3,6 @@ import { readFileSync } from "node:fs";
 import { SourceMap, type SourceMapPayload } from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { displayPath } from "../../base/os/paths.ts";
-import { literalPattern } from "../../base/text/regexp.ts";
 import type { Place, TraceStep } from "../../engine/step/trace.ts";
 import type { DeclaredModel } from "../../report/run-info.ts";
 import { beforeEdits, type Shifts } from "../../sanitizer/lint/edits.ts";
@@ -26,7 +25,7 @@ export interface Locator {
 export function locator(file: string): Locator {
   let map: SourceMap | null = null;
   let shifts: Shifts = {};
-  const names = [pathToFileURL(file).href, file].map(literalPattern);
+  const names = [pathToFileURL(file).href, file].map(RegExp.escape);
   const places = new RegExp(`(?:${names.join("|")}):(\\d+):(\\d+)`, "g");
   const locate = (location: SourceLocation): SourceLocation => {
     if (location.file !== file) return location;

@@ -40,6 +40,7 @@ export function initFiles(project: Project, dscheck: Dependency, start: Starter)
           name,
           private: true,
           type: "module",
+          engines: { node: ">=26" },
           scripts: { check: "dscheck ci" },
           devDependencies: { dscheck: dscheck.range },
           // Declare that esbuild's install script is not needed. npm asks the user about any script not listed here.
@@ -138,8 +139,8 @@ function readmeFiles({ directory, manager }: Project, start: Starter): InitFile[
 // Specs are bundled, so the compiler must resolve imports as a bundler does.
 const TSCONFIG = {
   compilerOptions: {
-    target: "es2023",
-    lib: ["es2023", "dom"],
+    target: "esnext",
+    lib: ["esnext", "dom"],
     module: "preserve",
     types: [],
     strict: true,

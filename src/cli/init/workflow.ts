@@ -103,7 +103,7 @@ jobs:
         with:
           fetch-depth: 0 # fetch the full history, so that dscheck can compare with the base branch
 ${setUpSteps(location)}
-      - uses: actions/cache/restore@v5
+      - uses: actions/cache/restore@v6
         with:
           path: ${cache}
           key: ${key}
@@ -112,7 +112,7 @@ ${setUpSteps(location)}
       # The next run resumes that search from the cache.
       # A pull request that may weaken the checks fails, unless it has the label ${WEAKER_LABEL}.
 ${runStep(`${manager.runInstalled ?? manager.run} dscheck ci --max-seconds 1500 --weaker-label ${WEAKER_LABEL}`, folder)}
-      - uses: actions/cache/save@v5
+      - uses: actions/cache/save@v6
         if: \${{ !cancelled() }} # save the cache even if a check failed
         with:
           path: ${cache}

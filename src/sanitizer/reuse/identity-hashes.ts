@@ -21,9 +21,9 @@ export function watchIdentityHashes(): void {
 }
 
 /** Finds the library's private WeakMap. The look-up pretends to succeed, so the counter stays as it is. */
-function tableOfHashes(): WeakMap<object, number> | null {
+function tableOfHashes(): WeakMap<WeakKey, number> | null {
   const { get } = WeakMap.prototype;
-  let table: WeakMap<object, number> | null = null;
+  let table: WeakMap<WeakKey, number> | null = null;
   WeakMap.prototype.get = function () {
     table = this;
     return 0;

@@ -4,7 +4,7 @@
  * The bytecode of a chunk is saved after the thread has done its work, so it includes the functions that have run. V8 accepts
  * it only under the flags that it was saved with. So a process sets its flags before it calls `cacheBytecode`.
  */
-import module from "node:module";
+import { enableCompileCache, flushCompileCache } from "node:module";
 import { cachedDataVersionTag } from "node:v8";
 import { Script } from "node:vm";
 import { chunkLoader } from "../../base/chunk-loader.ts";
@@ -19,10 +19,6 @@ const COMPILE_CACHE: CacheKind = { name: "node", countMax: 20, bytesMax: Number.
 
 /** A shorter chunk is compiled faster than its entry is read. */
 const CHUNK_LENGTH_MIN = 4096;
-
-/** Node.js 20 has no compile cache. */
-const nodeCache: { enableCompileCache?(directory: string): unknown; flushCompileCache?(): void } & object =
-  module;
 
 interface Unsaved {
   readonly key: CacheKey;
@@ -43,9 +39,8 @@ export function cacheBytecode(role: ThreadRole): void {
 
 /** Node.js caches the modules that it loads itself, such as esbuild and Immutable.js. */
 function cacheModules(cache: StartCache): void {
-  if (nodeCache.enableCompileCache === undefined) return;
   const directory = cache.directoryFor(COMPILE_CACHE, [process.version, import.meta.url]);
-  if (directory !== null) nodeCache.enableCompileCache(directory);
+  if (directory !== null) enableCompileCache(directory);
 }
 
 function compiled(cache: StartCache, role: ThreadRole, text: string, url: string): Script {
@@ -61,7 +56,7 @@ function compiled(cache: StartCache, role: ThreadRole, text: string, url: string
 
 /** Saves the bytecode that the cache lacked. Call it before the answer, after which the process may be killed. */
 export function saveBytecode(): void {
-  nodeCache.flushCompileCache?.();
+  flushCompileCache();
   if (unsaved.length > 0) startCache!.write(BYTECODE, entriesOf(unsaved.splice(0)));
 }
 

@@ -5,7 +5,6 @@
  * A name is a heuristic. In doubt it separates two failures, because a known name would otherwise hide a new bug.
  */
 
-import { literalPattern } from "../../base/text/regexp.ts";
 import { DEADLOCK } from "../../search/finding-names.ts";
 import { isCrashName } from "../failure-names.ts";
 import { nameOfText } from "./error-texts.ts";
@@ -138,6 +137,6 @@ export function simplestOf(cause: FailureCause, all: readonly FailureCause[]): s
 
 /** Returns whether an entry of `--known` covers a name. A `*` stands for any text. */
 export function covers(entry: string, name: string): boolean {
-  const pieces = entry.split("*").map(literalPattern);
+  const pieces = entry.split("*").map(RegExp.escape);
   return new RegExp(`^${pieces.join(".*")}$`, "s").test(name);
 }

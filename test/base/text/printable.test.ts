@@ -1,5 +1,5 @@
 /** Text of users in lines that a terminal shows and a CI system reads. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { columns, hang, hangProse } from "../../../src/base/text/layout.ts";
 import { logLine, printable } from "../../../src/base/text/printable.ts";
@@ -29,8 +29,8 @@ const hostile = fc.string({
   maxLength: 30,
 });
 
-test("no text acts as a command, however its lines are wrapped", () => {
-  fc.assert(
+test("no text acts as a command, however its lines are wrapped", async () => {
+  await fc.assert(
     fc.property(hostile, hostile, fc.integer({ min: 10, max: 60 }), (one, other, width) => {
       const lines = [
         logLine(one),

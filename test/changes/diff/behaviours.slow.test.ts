@@ -1,6 +1,6 @@
 /** Behaviours of models: what is remembered is what the Stepper says, and comparing them is comparing all words. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { List } from "immutable";
 import { describe, expect, test } from "vitest";
 import {
@@ -49,9 +49,9 @@ function stepperOf(from: Table): Stepper {
 }
 
 describe("cached steps", () => {
-  test("give the Stepper's successors, in its order, in every state", { tags: "costly" }, () => {
+  test("give the Stepper's successors, in its order, in every state", { tags: "costly" }, async () => {
     let states = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(table, (from) => {
         const stepper = stepperOf(from);
         const remembered = new MemoizedSteps(stepper);
@@ -134,9 +134,9 @@ describe("behaviours of random models", () => {
   ])(
     "%s: each difference that brute force finds is found, with at most its length",
     { tags: "costly" },
-    (_, observer) => {
+    async (_, observer) => {
       let [found, same] = [0, 0];
-      fc.assert(
+      await fc.assert(
         fc.property(pair, fc.boolean(), ({ whole, less }, swapped) => {
           const [first, second] = [stepperOf(whole), stepperOf(less)];
           const [a, b] = swapped ? [second, first] : [first, second];
@@ -174,8 +174,8 @@ describe("behaviours of random models", () => {
     },
   );
 
-  test("a model has the behaviours of itself", () => {
-    fc.assert(
+  test("a model has the behaviours of itself", async () => {
+    await fc.assert(
       fc.property(table, fc.constantFrom(ACTIONS, SOME), (from, observer) => {
         const built = () => behavioursOf(stepperOf(from), observer, STATES_MAX);
         const { difference } = inclusionOf(built(), built(), 100_000);

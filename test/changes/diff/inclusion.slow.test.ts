@@ -1,5 +1,5 @@
 /** Inclusion of behaviours against brute force: all words up to a length, by following every path. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { BEFORE, HIDDEN, type TransitionSystem } from "../../../src/changes/diff/behaviours.ts";
 import { inclusionOf } from "./inclusion-of.ts";
@@ -84,9 +84,9 @@ const pair = fc.integer({ min: 2, max: 6 }).chain((stateCount) =>
 );
 
 describe("inclusion", () => {
-  test("finds a shortest word exactly when brute force finds one", { tags: "costly" }, () => {
+  test("finds a shortest word exactly when brute force finds one", { tags: "costly" }, async () => {
     let found = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(pair, fc.boolean(), ({ stateCount, ...both }, swapped) => {
         const a = system(stateCount, swapped ? both.b : both.a);
         const b = system(stateCount, swapped ? both.a : both.b);
@@ -111,8 +111,8 @@ describe("inclusion", () => {
     expect(found).toBeGreaterThan(300);
   });
 
-  test("reports all steps that the other system can take instead", () => {
-    fc.assert(
+  test("reports all steps that the other system can take instead", async () => {
+    await fc.assert(
       fc.property(pair, ({ stateCount, ...both }) => {
         const [a, b] = [system(stateCount, both.a), system(stateCount, both.b)];
         const { difference } = inclusionOf(a, b, PAIRS_MAX);
@@ -124,7 +124,7 @@ describe("inclusion", () => {
     );
   });
 
-  test("the path is a shortest path of the system that is observed as the word", () => {
+  test("the path is a shortest path of the system that is observed as the word", async () => {
     const fewestSteps = (of: TransitionSystem, word: readonly number[]): number => {
       let at = new Set([`${BEFORE} 0`]);
       for (let count = 0; ; count++) {
@@ -139,7 +139,7 @@ describe("inclusion", () => {
         at = next;
       }
     };
-    fc.assert(
+    await fc.assert(
       fc.property(pair, ({ stateCount, ...both }) => {
         const [a, b] = [system(stateCount, both.a), system(stateCount, both.b)];
         const { difference } = inclusionOf(a, b, PAIRS_MAX);
@@ -158,9 +158,9 @@ describe("inclusion", () => {
     );
   });
 
-  test("a result on partly expanded systems never contradicts the whole systems", () => {
+  test("a result on partly expanded systems never contradicts the whole systems", async () => {
     let [found, shortest, same, open] = [0, 0, 0, 0];
-    fc.assert(
+    await fc.assert(
       fc.property(pair, fc.nat({ max: 6 }), fc.nat({ max: 6 }), ({ stateCount, a, b }, ofA, ofB) => {
         const whole = inclusionOf(system(stateCount, a), system(stateCount, b), PAIRS_MAX);
         const expanded = (count: number): number => Math.max(1, stateCount - Math.max(0, count - 2));

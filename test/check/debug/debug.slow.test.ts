@@ -86,10 +86,7 @@ async function inspected() {
   return { child, exitCode, url: new URL(/ws:\S+/.exec(output)![0]) };
 }
 
-const CLIENT = [
-  ...("WebSocket" in globalThis ? [] : ["--experimental-websocket"]),
-  join(ROOT, "test/check/debug/debugger-client.mjs"),
-];
+const CLIENT = [join(ROOT, "test/check/debug/debugger-client.mjs")];
 
 async function pausesOf(expression: string): Promise<unknown[]> {
   const { url, exitCode } = await inspected();

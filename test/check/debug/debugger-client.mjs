@@ -1,6 +1,6 @@
 /**
  * A small debugger: `node debugger-client.mjs URL LINE EXPRESSION`. It sets a breakpoint on a line of spec.ts through
- * the source map, and prints each later pause as JSON. It is a program, because Node.js 20 has WebSocket behind a flag.
+ * the source map, and prints each later pause as JSON.
  * With only a URL, it stays at the first pause.
  */
 import { once } from "node:events";

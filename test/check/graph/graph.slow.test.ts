@@ -1,5 +1,5 @@
 /** State graphs: as many states and steps as a search without symmetry counts, and what is said of each. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   type ExploredGraph,
@@ -125,9 +125,9 @@ describe("a graph", () => {
 
 test("graphs of random specs have the states and steps that the search counts without symmetry", {
   tags: "costly",
-}, () => {
+}, async () => {
   let compared = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(table, (declared) => {
       const model = modelOf((m) => declareTable(m, declared));
       const depthMax = 3;

@@ -26,7 +26,7 @@ test.each([
   // biome-ignore lint/suspicious/noTemplateCurlyInString: this text is source code.
   ["const text = `${{ a: 1 }.a} max?:`; class A { run(max?: 1, o?: { slow?: 1 }) {} }", ["slow"]],
 ])("%s", (source, names) => {
-  const { facts } = lintText(transformSync(source, { loader: "ts", target: "node20" }).code);
+  const { facts } = lintText(transformSync(source, { loader: "ts", target: "node26" }).code);
   expect([...optionalInTypes([source]).optionalNames, ...facts!.optionalNames]).toEqual(names);
 });
 

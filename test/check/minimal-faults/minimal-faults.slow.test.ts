@@ -1,7 +1,7 @@
 /** `--minimal-faults`: the smallest combinations of faults that break a property, and no other. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import {
   combinationsOf,

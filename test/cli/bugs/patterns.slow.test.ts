@@ -1,7 +1,7 @@
 /** Patterns from the command line: finding one by its symptom, showing it, and beginning a project with it. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import bugs from "../../../specs/bugs/index.ts";
 import patterns from "../../../specs/patterns/index.ts";
@@ -40,9 +40,9 @@ test("a pattern is found by its symptom and by its id, which no published bug ha
   }
 });
 
-test("order, case and quoting of the words do not count", () => {
+test("order, case and quoting of the words do not count", async () => {
   const word = fc.oneof(fc.constantFrom("two", "lost", "job", "twice", "constructor"), fc.string());
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(word, { maxLength: 3 }), (words) => {
       expect(found([...words].reverse().join("\r\n").toUpperCase())).toEqual(found(...words));
     }),

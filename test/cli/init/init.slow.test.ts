@@ -341,11 +341,11 @@ test("Yarn 1 needs no setting", () => {
 test("the workflow keeps the cache of dscheck ci, also when it fails, and has time left for that", () => {
   init();
   const { check } = (parse(read(".github/workflows/dscheck.yml")) as Workflow).jobs;
-  const at = check.steps.findIndex(({ uses }) => uses === "actions/cache/restore@v5");
+  const at = check.steps.findIndex(({ uses }) => uses === "actions/cache/restore@v6");
   const [restore, run, save] = check.steps.slice(at) as [Step, Step, Step];
   expect(restore.with?.path).toBe("node_modules/.cache/dscheck");
   expect(Number(/--max-seconds (\d+)/.exec(run.run ?? "")?.[1])).toBeLessThan(60 * check["timeout-minutes"]);
-  expect(save).toMatchObject({ uses: "actions/cache/save@v5", if: expect.stringContaining("!cancelled()") });
+  expect(save).toMatchObject({ uses: "actions/cache/save@v6", if: expect.stringContaining("!cancelled()") });
   expect(restore.with).toEqual({ ...save.with, "restore-keys": "dscheck-" });
   expect(save.with?.key).toMatch(/^dscheck-/);
 });

@@ -2,7 +2,7 @@
  * A view of a record does what the record does; and what it was made into holds for every record that agrees with it on
  * the fields that were read.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   Map as ImmutableMap,
   Set as ImmutableSet,
@@ -78,8 +78,8 @@ const servers = fc
     }),
   );
 
-test.each(Object.entries(USES))("%s", (_, use) => {
-  fc.assert(
+test.each(Object.entries(USES))("%s", async (_, use) => {
+  await fc.assert(
     fc.property(servers, servers, (first, second) => {
       const recorder = new Recorder();
       const source = new ObservedSource(

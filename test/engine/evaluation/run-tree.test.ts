@@ -1,5 +1,5 @@
 /** Remembered runs, against functions whose answers are known: what is found is right, whoever remembered it. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { BEYOND, DecisionTree, NotDeterministicError } from "../../../src/engine/evaluation/decision-tree.ts";
 import { EvaluationTree, ROW } from "../../../src/engine/evaluation/evaluation-tree.ts";
@@ -56,7 +56,7 @@ const readsOf = (record: Int32Array, at: number): number[] => [
 ];
 
 describe("memoized evaluations", () => {
-  test("are found for a state that agrees on all reads, also by another worker", () => {
+  test("are found for a state that agrees on all reads, also by another worker", async () => {
     const asked = fc.record({
       worker: fc.nat(1),
       // The last instance is a delivery, the others are not.
@@ -64,7 +64,7 @@ describe("memoized evaluations", () => {
       received: fc.nat(2),
       ids: fc.array(fc.nat(5), { minLength: LOCATIONS, maxLength: LOCATIONS }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(asked, { maxLength: 60 }), (all) => {
         const workers = workersOf();
         const kept = new Set<string>();

@@ -1,6 +1,6 @@
 /** The canonical encoding: equal values have equal bytes, different values different ones, and all come back. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   Map as ImmutableMap,
   Set as ImmutableSet,
@@ -258,8 +258,8 @@ describe("any value", () => {
     };
   });
 
-  test("comes back equal, with equal bytes, whatever was encoded before", () => {
-    fc.assert(
+  test("comes back equal, with equal bytes, whatever was encoded before", async () => {
+    await fc.assert(
       fc.property(any, any, (original, other) => {
         const bytes = codec.encode(original);
         codec.encode(other);
@@ -271,7 +271,7 @@ describe("any value", () => {
     );
   });
 
-  test("is renamed alike in its bytes and in its decoded form", () => {
+  test("is renamed alike in its bytes and in its decoded form", async () => {
     // A naming need not be a permutation: a signature gives several ids the same number, which may need two bytes.
     const namings = fc.array(fc.constantFrom(0, 1, 2, 300), { minLength: 3, maxLength: 3 });
     const ids = fc.constantFrom(n1, n2, n3);
@@ -283,7 +283,7 @@ describe("any value", () => {
       rows.map((pairs) => ImmutableSet(pairs.map(([to, item]) => value({ item: List([item]), to })))),
       rows.map((pairs) => Server({ log: List([ImmutableSet(pairs.flat()), OrderedSet(pairs.flat())]) })),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(withIds, namings, (original, numbers) => {
         const naming = (set: number, index: number): number => set + numbers[index];
         const bytes = codec.encode(original);
@@ -293,8 +293,8 @@ describe("any value", () => {
     );
   });
 
-  test("has the bytes of another only if they are equal", () => {
-    fc.assert(
+  test("has the bytes of another only if they are equal", async () => {
+    await fc.assert(
       fc.property(any, any, (a, b) => {
         if (same(a, b)) expect(is(a, b)).toBe(true);
       }),
@@ -302,8 +302,8 @@ describe("any value", () => {
     );
   });
 
-  test("has the same bytes in a set or map that is built in any order", () => {
-    fc.assert(
+  test("has the same bytes in a set or map that is built in any order", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.oneof(fc.integer({ max: 20, min: 0 }), any), { maxLength: 8 }), (members) => {
         expect(same(ImmutableSet(members), ImmutableSet([...ImmutableSet(members)].reverse()))).toBe(true);
         const map = ImmutableMap(members.map((member, at): [unknown, unknown] => [member, at]));

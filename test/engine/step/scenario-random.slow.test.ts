@@ -2,7 +2,7 @@
  * Counterexamples of random specs, taken step by step again: the search, which remembers and renames, and the
  * Stepper, which does neither, must tell the same.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { claimedFinding, judge, runScenario, type ScenarioStep } from "../../../src/engine/step/scenario.ts";
 import { Stepper } from "../../../src/engine/step/stepper.ts";
@@ -48,10 +48,10 @@ function expectSameAgain(model: Model, violation: Violation): void {
 }
 
 /** Replays the counterexamples of random specs. Returns their kinds, and how many steps needed a choice. */
-function replayRandom(specCount: number): { kinds: Set<string>; ambiguous: number } {
+async function replayRandom(specCount: number): Promise<{ kinds: Set<string>; ambiguous: number }> {
   const kinds = new Set<string>();
   let ambiguous = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(table, fc.boolean(), (drawn: Table, symmetry: boolean) => {
       const model = modelOf((m) => declareTable(m, drawn));
       const { violations } = explore(model, { symmetry, keepGoing: true, statesMax: 3000 });
@@ -68,14 +68,14 @@ function replayRandom(specCount: number): { kinds: Set<string>; ambiguous: numbe
 
 test("a counterexample is found again from its texts, with the same states, messages and values read", {
   tags: "costly",
-}, () => {
-  expect(replayRandom(12).kinds.size).toBeGreaterThan(0);
+}, async () => {
+  expect((await replayRandom(12)).kinds.size).toBeGreaterThan(0);
 });
 
 test("every kind of counterexample is found again, also if its steps are ambiguous", {
   tags: "costly",
-}, () => {
-  const { kinds, ambiguous } = replayRandom(SPECS);
+}, async () => {
+  const { kinds, ambiguous } = await replayRandom(SPECS);
   expect([...kinds].sort()).toEqual(
     expect.arrayContaining(["deadlock", "invariant", "property-error", "step"]),
   );

@@ -1,5 +1,5 @@
 /** Remembered results: an entry may be forgotten, and is never wrong. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Memo } from "../../../src/engine/store/memo.ts";
 
@@ -72,7 +72,7 @@ test("a table that is half empty is left as it is", () => {
   for (let key = 0; key < 8; key++) expect(get(memo, key, 3)).toEqual([key, 1]);
 });
 
-test("the memo agrees with a Map on all entries that it keeps", () => {
+test("the memo agrees with a Map on all entries that it keeps", async () => {
   const key = fc.oneof(fc.integer({ min: 0, max: 5 }), fc.integer({ min: 0, max: 2 ** 30 }));
   const command = fc.oneof(
     {
@@ -94,7 +94,7 @@ test("the memo agrees with a Map on all entries that it keeps", () => {
       }),
     },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(16, 64, 256), fc.array(command, { maxLength: 200 }), (slotsMax, commands) => {
       const { memo, control } = fresh(16, slotsMax);
       const known = new Map<string, [number, number]>();

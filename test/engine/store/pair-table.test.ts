@@ -1,5 +1,5 @@
 /** The table of pairs against a Map, with one and with several workers' handles on the same memory. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { hashPair, PairTable } from "../../../src/engine/store/pair-table.ts";
 
@@ -151,7 +151,7 @@ test("ids that were taken and not used are holes, and no holes are indexed", () 
   expect([find(table, 5, 6), find(table, 7, 8), find(table, -1, -1)]).toEqual([0, 8, -1]);
 });
 
-test("the table agrees with a Map, through growth and release, with several handles", () => {
+test("the table agrees with a Map, through growth and release, with several handles", async () => {
   const word = fc.oneof(fc.integer({ min: 0, max: 9 }), fc.integer({ min: 0, max: 2 ** 30 }));
   const command = fc.oneof(
     {
@@ -169,7 +169,7 @@ test("the table agrees with a Map, through growth and release, with several hand
       }),
     },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(4), fc.array(command, { maxLength: 120 }), (chunk, commands) => {
       const memory = shared(1024, 2048);
       const tables = [handle(memory), handle(memory), handle(memory)];

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { DisabledGroups } from "../../../src/engine/transitions/disabled-groups.ts";
 
@@ -20,7 +20,7 @@ function passedOver(disabled: DisabledGroups, ids: readonly number[]): number[] 
 /** 70 groups have three words of 32 bits: those after the last stand for none, and are never to be looked up. */
 const NO_GROUPS = Array.from({ length: 96 - GROUPS }, (_, n) => GROUPS + n);
 
-test("a group is skipped only if the state has the part that disables it", () => {
+test("a group is skipped only if the state has the part that disables it", async () => {
   const part = fc.nat({ max: 40 });
   const note = fc.record({
     group: fc.nat({ max: GROUPS - 1 }),
@@ -28,7 +28,7 @@ test("a group is skipped only if the state has the part that disables it", () =>
     part: fc.option(part, { freq: 20 }),
   });
   const state = fc.tuple(part, part, part);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(note), fc.array(state), (notes, states) => {
       const disabled = new DisabledGroups(GROUPS, LOCATIONS);
       for (const { group, location, part } of notes)

@@ -1,6 +1,6 @@
 /** The comparison of the user's values with the spec's. */
 import { runInNewContext } from "node:vm";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Map as ImmutableMap, Set as ImmutableSet, List, Record } from "immutable";
 import { expect, test } from "vitest";
 import type { Itf } from "../../../src/engine/step/trace.ts";
@@ -82,7 +82,7 @@ const { value: VALUES } = fc.letrec<{ value: Itf }>((tie) => ({
   ),
 }));
 
-test("two values have no difference exactly if their plain data are equal", () => {
+test("two values have no difference exactly if their plain data are equal", async () => {
   const textOf = (value: Itf) =>
     JSON.stringify(plainCopy(value), (_, item) => (typeof item === "bigint" ? "big" : item));
   const property = fc.property(VALUES, VALUES, (one, other) => {
@@ -91,5 +91,5 @@ test("two values have no difference exactly if their plain data are equal", () =
       textOf(one) === textOf(other),
     );
   });
-  fc.assert(property, { seed: 1, numRuns: 500 });
+  await fc.assert(property, { seed: 1, numRuns: 500 });
 });

@@ -1,6 +1,6 @@
 /** The reports for CI of results made by hand: texts that are hard to write, long traces, expectations, places. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { printable } from "../../../src/base/text/printable.ts";
 import { concluded } from "../../../src/check/notes/conclude.ts";

@@ -1,5 +1,5 @@
 /** Counterexamples in the Informal Trace Format, read back by a reader that knows only ADR-015. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { itfTrace, toStandard } from "../../../src/report/formats/itf-trace.ts";
 import { run, step, violation } from "../results.ts";
@@ -151,8 +151,8 @@ describe("values without a form in ITF", () => {
     expect(toStandard({ "#1": 1, b: "x" })).toEqual({ "#map": [["#1", { "#bigint": "1" }], ["b", "x"]] }); // biome-ignore format: short
   });
 
-  test("integers of any size keep all their digits", () => {
-    fc.assert(
+  test("integers of any size keep all their digits", async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.maxSafeInteger(), fc.constantFrom(-0, 1e21)), (n) => {
         expect(readValue(toStandard(n))).toBe(BigInt(n));
       }),

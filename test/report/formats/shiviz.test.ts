@@ -1,5 +1,5 @@
 /** Logs for ShiViz: their vector clocks say of two steps which comes first just when messages or a node say so. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Itf, ItfState, TraceMessage, TraceStep } from "../../../src/engine/step/trace.ts";
 import { actorOf, clockedEvents, SHIVIZ_EXPRESSION, shivizLog } from "../../../src/report/formats/shiviz.ts";
@@ -209,8 +209,8 @@ const RANDOM_RUN = {
   },
 };
 
-test("on random traces one clock is less than another just when its step happens before", () => {
-  fc.assert(
+test("on random traces one clock is less than another just when its step happens before", async () => {
+  await fc.assert(
     fc.property(moves, fc.boolean(), (made, startsWithMail) => {
       const { trace, hosts, ordered } = play(made, startsWithMail);
       const events = clockedEvents(RANDOM_RUN, trace);
@@ -228,8 +228,8 @@ test("on random traces one clock is less than another just when its step happens
   );
 });
 
-test("on random traces the clock of each host begins at 1 and grows by 1, as ShiViz demands", () => {
-  fc.assert(
+test("on random traces the clock of each host begins at 1 and grows by 1, as ShiViz demands", async () => {
+  await fc.assert(
     fc.property(moves, (made) => {
       const own = new Map<string, number>();
       for (const { host, clock } of clockedEvents(RANDOM_RUN, play(made, false).trace)) {

@@ -9,7 +9,7 @@ const Server = Record({ term: 0 }, "Server");
 `;
 
 function printed(source: string): string {
-  return transformSync(IMPORTS + source, { loader: "ts", target: "node20" }).code;
+  return transformSync(IMPORTS + source, { loader: "ts", target: "node26" }).code;
 }
 
 const FORGOTTEN = "returns nothing; did you forget return?";

@@ -1,5 +1,5 @@
 /** The rewriting of identity must keep the meaning of all code that compares no values of a state. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { absent } from "../../../src/sanitizer/lint/absent.ts";
 import { Edits } from "../../../src/sanitizer/lint/edits.ts";
@@ -71,7 +71,7 @@ const { expression } = fc.letrec<{ expression: string }>((tie) => {
   };
 });
 
-test("a rewritten expression has the same value and the same lines", () => {
+test("a rewritten expression has the same value and the same lines", async () => {
   let throwCount = 0;
   const holds = fc.property(expression, (one) => {
     const code = `const result = ${one}; // end`;
@@ -81,7 +81,7 @@ test("a rewritten expression has the same value and the same lines", () => {
     if (resultOf(code) === "TypeError") throwCount++;
     expect([resultOf(made), lastLine(made)]).toEqual([resultOf(code), lastLine(code)]);
   });
-  fc.assert(holds, { seed: 1, numRuns: 400 });
+  await fc.assert(holds, { seed: 1, numRuns: 400 });
   expect(throwCount).toBeLessThan(200);
 });
 

@@ -1,8 +1,7 @@
 /**
  * docs/schemas matches the types of the reports. `npm run test:schemas -- -u` writes the files anew.
  *
- * The generator has its own package, because it needs the compiler API of TypeScript 5. Its releases after 2.4.0 need
- * Node.js 22.
+ * The generator has its own package, because it needs the compiler API of a TypeScript before 7.
  */
 import { createRequire } from "node:module";
 import { expect, test } from "vitest";

@@ -1,5 +1,5 @@
 /** Searches that leave states out (`--simulate`), on random specs: what they find is there, and no step of it is too many. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { shortened } from "../../../src/search/trace/shorten.ts";
 import { declareTable, type Table } from "../../fixtures/random-spec.ts";
@@ -31,9 +31,9 @@ function oracleOf(text: string): Oracle {
 test("a sample finds only real violations, and a complete sample finds all of them", {
   tags: "costly",
   timeout: TIMEOUT_MS,
-}, () => {
+}, async () => {
   const seen = { sampled: 0, violated: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(table, fc.integer({ min: 1, max: 6 }), fc.nat(), (made, width, seed) => {
       const oracle = oracleOf(JSON.stringify(made));
       const options = { symmetry: true, keepGoing: false, deadlock: true };
@@ -83,13 +83,13 @@ test("any number of workers leaves out the same states", {
   );
 });
 
-test("shrinking removes the steps that the failure does not need, and those after it", () => {
+test("shrinking removes the steps that the failure does not need, and those after it", async () => {
   // Fails as soon as 3 and 7 have happened, in this order.
   const follow = (steps: readonly number[]): readonly number[] | null => {
     const seven = steps.indexOf(7, steps.indexOf(3) + 1);
     return steps.includes(3) && seven >= 0 ? steps.slice(0, seven + 1) : null;
   };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.nat(9)), fc.array(fc.nat(9)), fc.array(fc.nat(9)), (a, b, c) => {
       expect(shortened([...a, 3, ...b, 7, ...c], follow)).toEqual([3, 7]);
     }),

@@ -3,7 +3,7 @@
  * at every level, for models in which something is known only to who has seen the levels before.
  */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test, vi } from "vitest";
 import { StateSpace } from "../../../src/engine/state-space.ts";
 import { STOP } from "../../../src/engine/stop.ts";
@@ -213,11 +213,11 @@ test.each([500, 2000, 5000])("a search resumes inside a level after %d states", 
 test("random specs give the same results, wherever they are interrupted", {
   tags: "costly",
   timeout: 300_000,
-}, () => {
+}, async () => {
   const seed = Number(process.env.DSCHECK_SEED ?? 20260714);
   const runs = Math.max(seedCount(6, 12), Number(process.env.DSCHECK_RANDOM ?? 0));
   const options = { deadlock: true, depthMax: 5 };
-  fc.assert(
+  await fc.assert(
     fc.property(table, fc.nat(4), fc.boolean(), fc.boolean(), (one, depth, symmetry, keepGoing) => {
       const model = modelOf((m) => declareTable(m, one));
       const asked = { ...options, symmetry, keepGoing };

@@ -5,7 +5,7 @@
 import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { SearchResult } from "../../../src/search/result.ts";
 import cases, { CASE_NAMES, REFUSALS } from "../../fixtures/engine-cases.ts";
@@ -21,8 +21,8 @@ const STATES_MAX = 4000;
 test("random specs agree, with and without symmetry and --continue", {
   tags: "costly",
   timeout: 600_000,
-}, () => {
-  fc.assert(
+}, async () => {
+  await fc.assert(
     fc.property(
       searchableTable,
       fc.integer({ min: 20, max: 400 }),

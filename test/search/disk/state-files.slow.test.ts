@@ -1,5 +1,5 @@
 /** What states on disk are made of: strings of bytes that are sorted, written, merged and looked for. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { ByteStrings } from "../../../src/search/disk/byte-strings.ts";
 import { MergedStates } from "../../../src/search/disk/merged-states.ts";
@@ -43,8 +43,8 @@ function written(storage: MemoryStorage, file: string, given: readonly (readonly
   return new SegmentReader(storage, { file, position, byteCount: writer.position - position }, BYTES_MAX);
 }
 
-test("a state is read as it was written, and sorted as its ids are", () => {
-  fc.assert(
+test("a state is read as it was written, and sorted as its ids are", async () => {
+  await fc.assert(
     fc.property(state, state, (one, other) => {
       const ids = new Int32Array(LENGTH);
       expect(decodeState(encoded(one), ORDER, 0, ids)).toBe(encoded(one).length);
@@ -57,12 +57,12 @@ test("a state is read as it was written, and sorted as its ids are", () => {
   );
 });
 
-test("strings are sorted, also if many share a prefix", () => {
+test("strings are sorted, also if many share a prefix", async () => {
   const small = fc.array(fc.oneof(fc.nat(2), fc.constantFrom(127, 200, 255)), {
     minLength: 12,
     maxLength: 12,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(small, { maxLength: 2000, size: "max" }), (given) => {
       const strings = new ByteStrings();
       for (const bytes of given) {
@@ -86,8 +86,8 @@ test("strings are sorted, also if many share a prefix", () => {
   );
 });
 
-test("a reader finds what was written, and nothing else", { tags: "costly" }, () => {
-  fc.assert(
+test("a reader finds what was written, and nothing else", { tags: "costly" }, async () => {
+  await fc.assert(
     fc.property(states, states, (stored, others) => {
       const reader = written(new MemoryStorage(), "a", stored);
       const known = new Set(stored.map(String));
@@ -106,8 +106,8 @@ test("a reader finds what was written, and nothing else", { tags: "costly" }, ()
   );
 });
 
-test("merged segments have each state once", () => {
-  fc.assert(
+test("merged segments have each state once", async () => {
+  await fc.assert(
     fc.property(fc.array(states, { maxLength: 5 }), (given) => {
       const storage = new MemoryStorage();
       const merged = new MergedStates(

@@ -1,9 +1,9 @@
 /** Small checks of all kinds, whose reports must not depend on the checks before them. */
 import { join } from "node:path";
-import fc from "fast-check";
 import { expect } from "vitest";
 import manifest from "../../../specs/manifest.ts";
 import { optionsOf } from "../../../src/changes/gate/recorded-check.ts";
+import { Random } from "../../../src/walks/random.ts";
 import type { Scratch } from "../../cli/binary.ts";
 import { writtenSpec } from "../../support/written/written-spec.ts";
 import { filesOf, MODELS } from "../../tla/models.ts";
@@ -19,7 +19,9 @@ const MODES = [
 ];
 
 function shuffled<Item>(items: readonly Item[], seed: number): Item[] {
-  return fc.sample(fc.shuffledSubarray([...items], { minLength: items.length }), { seed, numRuns: 1 })[0];
+  const random = new Random(seed, 0);
+  const ranked = items.map((item) => ({ item, rank: random.fraction() }));
+  return ranked.sort((a, b) => a.rank - b.rank).map(({ item }) => item);
 }
 
 /** Returns up to `count` checks each of packaged specs, random specs and TLA+ specs. */

@@ -1,5 +1,5 @@
 /** The blocks in which a cluster moves states, and the steps that skip work on them. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
 import { expect, test } from "vitest";
 import { Codec } from "../../../src/engine/parts/codec.ts";
@@ -45,7 +45,7 @@ const PARTS = [
   ...[value({ a: 0.5, b: List(["x"]) }), value({ a: 0.5, b: null })],
 ];
 
-test.each([1, 15, 16, 17, 33])("a merge of states with %i slots gives the set difference", (length) => {
+test.each([1, 15, 16, 17, 33])("a merge of states with %i slots gives the set difference", async (length) => {
   const state = fc
     .tuple(fc.nat(length - 1), fc.constantFrom(...PARTS))
     .map(([slot, part]) => Array<unknown>(length).fill(0).with(slot, part));
@@ -57,7 +57,7 @@ test.each([1, 15, 16, 17, 33])("a merge of states with %i slots gives the set di
     const expected = ImmutableSet(textsOf(found.flat())).subtract(textsOf(known.flat()));
     expect([...merge.finish(40)].flatMap(({ block }) => textsIn(block)).sort()).toEqual([...expected].sort());
   });
-  fc.assert(isDifference, { seed: length, numRuns: 10 });
+  await fc.assert(isDifference, { seed: length, numRuns: 10 });
 });
 
 test("a block holds more than 65,536 parts, at any address", () => {

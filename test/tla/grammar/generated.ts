@@ -1,5 +1,5 @@
 /** Random expressions, without parentheses to show their structure. Each is a block of lines, so that bullets stay aligned. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 const { raw } = String;
 
@@ -42,6 +42,7 @@ const { block } = fc.letrec<{ block: Block }>((tie) => {
   };
 });
 
-export function generated(count: number): string[] {
-  return fc.sample(block, { seed: 28, numRuns: count }).map((one) => beside(["A == "], one).join("\n"));
+export async function generated(count: number): Promise<string[]> {
+  const blocks = await fc.sample(block, { seed: 28, numRuns: count });
+  return blocks.map((one) => beside(["A == "], one).join("\n"));
 }

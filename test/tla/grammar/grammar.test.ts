@@ -85,8 +85,8 @@ describe("the grammar and our parser agree on", () => {
     expect(compared(pairs.map((one) => inModule(`A == ${one}`)))).toEqual({ conflicts: 2721, different: [] });
   });
 
-  test("random expressions with lists of bullets", () => {
-    const texts = generated(1500).filter((text) => !text.includes("~ ("));
+  test("random expressions with lists of bullets", async () => {
+    const texts = (await generated(1500)).filter((text) => !text.includes("~ ("));
     const { conflicts, different } = compared(texts.map(inModule));
     expect(different).toEqual([]);
     expect(texts.length - conflicts).toBeGreaterThan(1300);

@@ -1,5 +1,5 @@
 /** The verdicts of `--max-nodes` on generated pairs of a bug and a repair, against the reference search. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { RepairReport } from "../../../../src/changes/diff/repair/repair-report.ts";
 import { dscheck } from "../../../cli/binary.ts";
@@ -18,7 +18,7 @@ const models = fc.record({
 const MODELS = [
   { nodes: 2, candidates: 2, network: "bag", hopeless: false },
   { nodes: 2, candidates: 2, network: "fifo", hopeless: true },
-  ...fc.sample(models, { seed: 1, numRuns: seedCount(1, 12) }),
+  ...(await fc.sample(models, { seed: 1, numRuns: seedCount(1, 12) })),
 ];
 type Values = (typeof MODELS)[number];
 

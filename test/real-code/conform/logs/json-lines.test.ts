@@ -1,5 +1,5 @@
 import { gzipSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { jsonLines, LogError } from "../../../../src/real-code/conform/logs/json-lines.ts";
 
@@ -21,9 +21,9 @@ const lines = fc.array(
 );
 const SEEDED = { seed: 1, numRuns: 200 };
 
-test("line ends, empty lines, a byte order mark, gzip and the sizes of reads change nothing", () => {
+test("line ends, empty lines, a byte order mark, gzip and the sizes of reads change nothing", async () => {
   const ends = fc.constantFrom("\n", "\r\n", "\n \n");
-  fc.assert(
+  await fc.assert(
     fc.property(
       lines,
       ends,
@@ -39,8 +39,8 @@ test("line ends, empty lines, a byte order mark, gzip and the sizes of reads cha
   );
 });
 
-test("a last line that is cut at any byte is left out, and reported", () => {
-  fc.assert(
+test("a last line that is cut at any byte is left out, and reported", async () => {
+  await fc.assert(
     fc.property(lines, fc.nat(), (texts, n) => {
       const missing = 1 + (n % (Buffer.byteLength(texts.at(-1)!) - 1));
       expect(read(Buffer.from(texts.join("\n")).subarray(0, -missing))).toEqual({
