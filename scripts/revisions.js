@@ -25,7 +25,7 @@ import { specFilesOf, writeTable } from "./revisions/table.js";
 /** @typedef {import("./revisions/decide.js").Check} Check */
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
-const LAST_RELEASE = "6ffe8781";
+const LAST_RELEASE = "3e762ee39";
 
 /** @param {string} directory */
 function builtRelease(directory) {

@@ -17,8 +17,8 @@ test("init writes a project into a new directory, and says what comes next", { t
   const { code, stdout, stderr } = run("init", "new project");
   expect([code, stderr]).toEqual([0, ""]);
   expect(stdout).toBe(`Wrote
-  package.json                           adds dscheck 1.0.0 and a "check" script
-  vendor/dscheck-1.0.0.tgz               the copy of dscheck to install
+  package.json                           adds dscheck 2.0.0 and a "check" script
+  vendor/dscheck-2.0.0.tgz               the copy of dscheck to install
   specs/lock-service.ts                  an example spec: a lock that expires
   dscheck.config.ts                      the checks that dscheck ci runs
   README.md                              explains how to run and extend checks

@@ -21,6 +21,7 @@ const HASHES = {
   "0.8.0": "d7e2f297e72e8999585fdbea526297ff969fef8fbda6db46e88e4811ffe41e10",
   "0.9.0": "df3a54efd737dc91a52fb0c2505b8055cc1d395876bec147a1b28983f1a2cdb0",
   "0.10.0": "9fe2fcbc651aa21c30d94b93c2a8ef2d6bda14b402e0070caa248b270fdd18ce",
+  "1.0.0": "2b05b85e2c08ad3aefb4f771c8db90984896d338303bff9851884cde2325d4bc",
 };
 
 const scratch = new Scratch();

@@ -33,7 +33,7 @@ const read = (...names: string[]): string => readFileSync(at(...names), "utf8");
 
 // Packing takes seconds. So it is done once, and the tests that install nothing have an npm that copies the result.
 const once = new Scratch();
-const TARBALL = join(once.directory, "dscheck-1.0.0.tgz");
+const TARBALL = join(once.directory, "dscheck-2.0.0.tgz");
 const INSTALLED = join(once.directory, "node_modules/dscheck");
 const COMMAND = join(INSTALLED, "bin/dscheck.js");
 
@@ -132,24 +132,24 @@ test("init packs the installed package, so that the project also works on anothe
   tags: "costly",
   timeout: INSTALL_MS,
 }, () => {
-  cpSync(TARBALL, at("dscheck-1.0.0.tgz"));
+  cpSync(TARBALL, at("dscheck-2.0.0.tgz"));
   const project = at("project");
   mkdirSync(project);
-  expect(ran(project, "npm", "install", ...QUIET, "../dscheck-1.0.0.tgz").code).toBe(0);
+  expect(ran(project, "npm", "install", ...QUIET, "../dscheck-2.0.0.tgz").code).toBe(0);
 
   const { code, stdout } = ran(project, "npx", "--no-install", "dscheck", "init");
   expect(code).toBe(0);
   expect(stdout).toContain(`Already present (not changed)
-  package.json  installs dscheck from ../dscheck-1.0.0.tgz, which is outside the
+  package.json  installs dscheck from ../dscheck-2.0.0.tgz, which is outside the
                 project, so other machines cannot install it; the npm command
                 below fixes this
 `);
   // toEqual would take many seconds to compare these megabytes.
-  expect(readFileSync(join(project, PACKED)).equals(readFileSync(at("dscheck-1.0.0.tgz")))).toBe(true);
+  expect(readFileSync(join(project, PACKED)).equals(readFileSync(at("dscheck-2.0.0.tgz")))).toBe(true);
   const command = `npm install --save-dev dscheck@file:${PACKED}`;
   expect(stdout).toContain(`\n  ${command}\n`);
 
-  rmSync(at("dscheck-1.0.0.tgz"));
+  rmSync(at("dscheck-2.0.0.tgz"));
   expect(ran(project, "npm", ...command.split(" ").slice(1), ...QUIET).code).toBe(0);
   expect(ran(project, "npm", "ci", ...QUIET).code).toBe(0);
   const again = ran(project, "npx", "--no-install", "dscheck", "init").stdout;
@@ -179,8 +179,8 @@ test("an existing file is unchanged, and init prints what it lacks", () => {
                      files are not committed
 
 Next
-  npm install --save-dev dscheck@file:vendor/dscheck-1.0.0.tgz
-  git add --force vendor/dscheck-1.0.0.tgz  git ignores this file, but CI needs
+  npm install --save-dev dscheck@file:vendor/dscheck-2.0.0.tgz
+  git add --force vendor/dscheck-2.0.0.tgz  git ignores this file, but CI needs
                                             it
   npx dscheck specs/lock-service.ts         find a counterexample
 `);
@@ -203,8 +203,8 @@ test.each([[[]], [["--pattern", "raft"]], [["--pattern", "lease"]]])(
 );
 
 test("a project that has dscheck from a registry gets no copy", () => {
-  scratch.write("package.json", '{ "devDependencies": { "dscheck": "1.0.0" } }');
-  scratch.write("package-lock.json", '{ "packages": { "node_modules/dscheck": { "version": "1.0.0" } } }');
+  scratch.write("package.json", '{ "devDependencies": { "dscheck": "2.0.0" } }');
+  scratch.write("package-lock.json", '{ "packages": { "node_modules/dscheck": { "version": "2.0.0" } } }');
   expect(init().stdout).toContain("package.json  no change needed");
   expect(existsSync(at(PACKED))).toBe(false);
 });
@@ -248,7 +248,7 @@ test("a release is named by its version, and no copy is made", () => {
   writeManifest({ published: true });
   const run = ran(scratch.directory, process.execPath, COMMAND, "init", "project");
   expect(run).toMatchObject({ code: 0, stderr: "" });
-  expect(JSON.parse(read("project/package.json"))).toMatchObject({ devDependencies: { dscheck: "1.0.0" } });
+  expect(JSON.parse(read("project/package.json"))).toMatchObject({ devDependencies: { dscheck: "2.0.0" } });
   expect(existsSync(at("project/vendor"))).toBe(false);
 });
 
@@ -301,7 +301,7 @@ test.each([
   ],
 ])("the workflow runs the checks with the package manager of the project (%s)", (lockFile, commands) => {
   if (lockFile !== null) scratch.write(lockFile, "");
-  scratch.write("package.json", '{ "devDependencies": { "dscheck": "1.0.0" } }');
+  scratch.write("package.json", '{ "devDependencies": { "dscheck": "2.0.0" } }');
   init();
   const workflow = parse(read(".github/workflows/dscheck.yml")) as Workflow;
   expect(workflow.permissions).toEqual({ contents: "read" });

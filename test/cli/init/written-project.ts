@@ -1,5 +1,5 @@
 /** The files that `dscheck init` writes into a new directory. */
-export const PACKED = "vendor/dscheck-1.0.0.tgz";
+export const PACKED = "vendor/dscheck-2.0.0.tgz";
 export const WRITTEN = [
   "package.json",
   PACKED,

@@ -33,7 +33,7 @@ export const DIFFERENCES: readonly Difference[] = [
     reason: "its checkpoint cannot show that a spec in TypeScript compared no values by identity, and its audit took a sample",
   })),
   {
-    releases: ["0.1.0-pre.1", "0.1.0-pre.2", "0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0"],
+    releases: ["0.1.0-pre.1", "0.1.0-pre.2", "0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0"],
     stored: "cache",
     now: "the checks run again",
     reason: "a result is for the build of dscheck that found it, and for no other",

@@ -57,9 +57,25 @@ await checkHere(${JSON.stringify(join(scratch, spec))}, options, {});`;
 const run = (...words) => runIn(scratch, ...words);
 
 function runIn(cwd, ...words) {
-  const { status, stderr } = spawnSync(process.execPath, words, { cwd, encoding: "utf8" });
+  const { status, stdout, stderr } = spawnSync(process.execPath, words, { cwd, encoding: "utf8" });
   console.log(status, words.slice(1).join(" ").slice(0, 100), stderr.trim());
   if (status !== 0 && words.includes("--eval")) throw new Error("the search on disk has failed");
+  return stdout;
+}
+
+/** Only a time limit leaves a check of `ci` unfinished, so this function looks for a limit that suits the machine. */
+function freezeUnfinishedCheck(dscheck) {
+  const config = readFileSync(join(scratch, "unfinished.config.ts"), "utf8");
+  for (let attempt = 0, tenths = 1; attempt < 50; attempt++) {
+    rmSync(join(scratch, "trial"), { recursive: true, force: true });
+    writeFileSync(join(scratch, "unfinished.config.ts"), config.replace("maxSeconds: 2", `maxSeconds: ${tenths / 10}`));
+    const report = run(dscheck, "ci", "--cache", "trial", "--config", "unfinished.config.ts", "--workers", "1", "--format", "json");
+    const [{ verdict, states }] = JSON.parse(report).checks;
+    if (verdict !== "stopped") tenths--;
+    else if (states < 1000) tenths++;
+    else return cpSync(join(scratch, "trial"), join(scratch, "cache"), { recursive: true });
+  }
+  throw new Error("no time limit has stopped the check of unfinished.config.ts in its middle");
 }
 
 function freezeInstalled() {
@@ -84,9 +100,7 @@ try {
   run(dscheck, "votes.ts", "--report", "json=holds.json");
   run(dscheck, "ci", "--cache", "cache");
   if (["checkpoint", "checkpoint.ts"].some((one) => existsSync(join(root, "src/search", one)))) {
-    run(dscheck, "ci", "--cache", "cache", "--config", "unfinished.config.ts");
-    if (!readdirSync(join(scratch, "cache"), { recursive: true }).some((file) => file.endsWith("checkpoint.json")))
-      throw new Error("the check of unfinished.config.ts ended within its time limit; repeat this on a busy or slower machine");
+    freezeUnfinishedCheck(dscheck);
     run(dscheck, "votes.ts", "--set", "restarts=1", "--checkpoint", "kept", "--max-states", "1000");
     run("--input-type=module", "--eval", onDisk("votes.ts", "disk"));
     run(dscheck, "votes.ts", "--set", "forgetful=true", "--continue", "--checkpoint", "continued", "--max-states", "2000");

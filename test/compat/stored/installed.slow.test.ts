@@ -17,7 +17,7 @@ import { removedSpec } from "./removed-specs.ts";
 
 const HERE = join(ROOT, "test/compat/stored");
 
-const RELEASES = ["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0"];
+const RELEASES = ["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0"];
 
 /** A search continues after an edit of a comment. But it then tests Raft's shortcuts, which takes most of its time. */
 const WITH_COMMENT = smallOrLarge(RELEASES.slice(-1), RELEASES);

@@ -17,7 +17,7 @@ import { ofOtherBuild } from "../../support/other-build.ts";
 import { DIFFERENCES, LEFT_BEHIND } from "./differences.ts";
 
 const HERE = fileURLToPath(new URL(".", import.meta.url));
-const RELEASES = ["0.1.0-pre.1", "0.1.0-pre.2", "0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0"];
+const RELEASES = ["0.1.0-pre.1", "0.1.0-pre.2", "0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0"];
 /** Made between two releases, by the first build that had the format. */
 const PRESENT = "0.2.0-engine-4";
 const VERSIONS = [...RELEASES, "0.2.0-format-2", PRESENT];
@@ -192,7 +192,7 @@ describe("the files that a search leaves", { tags: "costly" }, () => {
   });
 });
 
-describe.each(["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0"])("a report of a packaged spec of %s", { tags: "costly" }, (release) => {
+describe.each(["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0"])("a report of a packaged spec of %s", { tags: "costly" }, (release) => {
   const reports = readdirSync(frozen(release, "stored", "packaged"));
   test.each(sweepOf(3, reports, RELEASES.indexOf(release)))("%s is replayed by its steps", (name) => {
     const file = frozen(release, "stored", "packaged", name);
@@ -232,7 +232,7 @@ test.each(["0.1.0", "0.2.0"])("an unfinished check of dscheck ci restarts beside
   expect(filesIn("cache/checkpoints")).toMatchObject(before);
 });
 
-test.each(["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0"])("an unfinished check of dscheck ci continues the search of %s", { tags: "costly" }, (release) => {
+test.each(["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0"])("an unfinished check of dscheck ci continues the search of %s", { tags: "costly" }, (release) => {
   open(release, "cache");
   const before = filesIn("cache/checkpoints");
   const manifest = Object.keys(before).find((file) => file.endsWith("checkpoint.json"))!;
