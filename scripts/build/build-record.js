@@ -1,8 +1,7 @@
 /**
  * Records hashes of the build's inputs and of dist, so that a build can be skipped if neither has changed. The inputs
  * are the sources, the compiler settings and the installed packages, some of which are packed into dist. Timestamps
- * would not work: a checkout renews them all, and a deleted file has none. This file is JavaScript because the build
- * runs it on the oldest supported Node.js.
+ * would not work: a checkout renews them all, and a deleted file has none.
  */
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";

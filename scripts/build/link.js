@@ -4,15 +4,15 @@
  *
  * A chunk becomes the body of a function that returns its exports. An entry point stays an ES module. In both, imports
  * become constants, which V8 can fold in the search loop; esbuild's CommonJS format would call a getter at each use.
- * Only an `export let` is read through a getter. A name from a built-in module keeps the value that it had when the
- * chunk was loaded, even after `syncBuiltinESMExports`.
+ * So no module may export a variable that changes; test/scripts/build/exports.slow.test.ts checks that. A name from a
+ * built-in module keeps the value that it had when the chunk was loaded, even after `syncBuiltinESMExports`.
  */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { posix } from "node:path";
 import { compileFunction } from "node:vm";
-import { nameOf, PackedModule } from "./packed-module.js";
+import { PackedModule } from "./packed-module.js";
 import { recompileEdits } from "./recompile.js";
 
 /** @typedef {ReadonlyMap<string, PackedModule>} Modules all modules, by their paths relative to dist */
@@ -61,10 +61,8 @@ function scriptOf(module, modules) {
     ...module.exportLists.map((list) => replacing(list, "")),
     ...module.metas.map((meta) => replacing(meta, "$meta")),
   ]);
-  const members = [...module.exports].map(([name, local]) =>
-    module.assigns(local) ? `get ${name}() { return ${local}; }` : `${name}: ${local}`,
-  );
-  const script = `"use strict";\n${body}\nreturn { ${members.join(", ")} };\n`;
+  const members = module.exports.entries().map(([name, local]) => `${name}: ${local}`);
+  const script = `"use strict";\n${body}\nreturn { ${[...members].join(", ")} };\n`;
   // Only an entry point may have a top-level `await`. In a chunk, it must fail the build, and not a later command.
   compileFunction(script, [], { filename: module.name });
   return script;
@@ -77,43 +75,30 @@ function scriptOf(module, modules) {
  * @param {readonly Edit[]} edits
  */
 function bodyOf(module, modules, edits) {
-  const imports = module.imports.map((node) => linkedImport(node, module, modules));
   const text = edited(module.text, [
     ...edits,
-    ...imports.flatMap((one) => one.edits),
-    ...recompileEdits(
-      module,
-      (name) => module.assigns(name) || imports.some(({ live }) => live.includes(name)),
-    ),
-    ...module.lazyImports.flatMap((node) => lazyImportEdits(node, module, modules)),
+    ...module.imports.map((range) => replacing(range, "")),
+    ...recompileEdits(module),
+    ...module.lazyImports.flatMap((call) => lazyImportEdits(call, module, modules)),
   ]);
-  return [...imports.map(({ declaration }) => declaration), text].join("\n");
+  return [...module.imports.map((one) => declarationOf(one, module, modules)), text].join("\n");
 }
 
 /**
- * Returns the declaration that replaces a static import at the top, the edits of the text, and the imported variables.
- * @param {import("acorn").ImportDeclaration} node
+ * Returns the declaration that replaces a static import, at the top of the module.
+ * @param {import("./packed-module.js").Import} statement
  * @param {PackedModule} module
  * @param {Modules} modules
  */
-function linkedImport(node, module, modules) {
-  const specifier = nameOf(node.source);
-  const chunk = chunkAt(specifier, module, modules);
-  const namespace = `$import${module.imports.indexOf(node)}`;
-  const constants = [`${namespace} = ${loadingOf(specifier, chunk)}`];
-  const edits = [replacing(node, "")];
-  const live = [];
-  for (const binding of node.specifiers) {
-    const { type, local } = binding;
-    const name = type === "ImportSpecifier" ? nameOf(binding.imported) : "default";
-    const isWhole = type === "ImportNamespaceSpecifier" || (name === "default" && isBuiltin(specifier));
-    const value = isWhole ? namespace : `${namespace}.${name}`;
-    if (!isWhole && chunk?.exportsVariable(name)) {
-      edits.push(...liveUses(local.name, value, module));
-      live.push(local.name);
-    } else constants.push(`${local.name} = ${value}`);
-  }
-  return { declaration: `const ${constants.join(", ")};`, edits, live };
+function declarationOf(statement, module, modules) {
+  const { specifier, bindings } = statement;
+  const namespace = `$import${module.imports.indexOf(statement)}`;
+  const loading = `${namespace} = ${loadingOf(specifier, chunkAt(specifier, module, modules))}`;
+  const constants = bindings.map(({ local, imported }) => {
+    const isWhole = imported === "*" || (imported === "default" && isBuiltin(specifier));
+    return `${local} = ${isWhole ? namespace : `${namespace}.${imported}`}`;
+  });
+  return `const ${[loading, ...constants].join(", ")};`;
 }
 
 /**
@@ -126,31 +111,17 @@ function loadingOf(specifier, chunk) {
 }
 
 /**
- * Returns the edits that make each use of an imported variable read its current value.
- * @param {string} local
- * @param {string} value
- * @param {PackedModule} module
- */
-function liveUses(local, value, module) {
-  if ([...module.exports.values()].includes(local))
-    throw new Error(
-      `dist/${module.name} re-exports the variable ${local}; export a function that returns it`,
-    );
-  return module.usesOf(local).map((use) => replacing(use, use.isShorthand ? `${local}: ${value}` : value));
-}
-
-/**
- * @param {import("acorn").ImportExpression} node
+ * @param {import("./packed-module.js").LazyImport} call
  * @param {PackedModule} module
  * @param {Modules} modules
  */
-function lazyImportEdits(node, module, modules) {
-  const chunk = node.source.type === "Literal" ? chunkAt(nameOf(node.source), module, modules) : null;
+function lazyImportEdits(call, module, modules) {
+  const chunk = call.specifier === null ? null : chunkAt(call.specifier, module, modules);
   if (chunk !== null) {
     const name = quoted(posix.basename(chunk.name));
-    return [replacing(node, `$loader.loadLazily(${name}, ${quoted(packagesOf(chunk, modules))})`)];
+    return [replacing(call, `$loader.loadLazily(${name}, ${quoted(packagesOf(chunk, modules))})`)];
   }
-  const keyword = { start: node.start, end: node.start + "import".length };
+  const keyword = { start: call.start, end: call.start + "import".length };
   return module.isChunk ? [replacing(keyword, "$loader.import")] : [];
 }
 
@@ -176,8 +147,7 @@ function packagesOf(first, modules) {
   const reached = new Set([first]);
   const packages = new Set();
   for (const module of reached)
-    for (const { source } of module.imports) {
-      const specifier = nameOf(source);
+    for (const { specifier } of module.imports) {
       const chunk = chunkAt(specifier, module, modules);
       if (chunk !== null) reached.add(chunk);
       else if (!isBuiltin(specifier)) packages.add(specifier);

@@ -6,6 +6,10 @@
  * instance.
  */
 
+// bin/dscheck.js makes this test for the command. A program that imports dscheck would get a syntax error in a chunk.
+if (Number.parseInt(process.versions.node, 10) < 26)
+  throw new Error(`dscheck requires Node.js 26 or later; found ${process.versions.node}`);
+
 // An `import` of a built-in module would also load all its lazy parts.
 export const builtIn = process.getBuiltinModule;
 

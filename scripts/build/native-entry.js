@@ -1,10 +1,8 @@
 /**
- * Writes dist/native.cjs and .mjs, the entry points for tools with their own module loader, such as Jest and Vitest. package.json
+ * Creates dist/native.cjs and .mjs, the entry points for tools with their own module loader, such as Jest and Vitest. package.json
  * tells them from Node.js by the condition "module-sync". In a `vm` context, such tools cannot load the ES module of
  * Immutable.js, and the chunks would have other globals than their packages. So these entries let Node.js load the package.
  */
-import { readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { PackedModule } from "./packed-module.js";
 
 /** Jest replaces `process` and `createRequire` inside a test's context. */
@@ -20,15 +18,16 @@ const dscheck = realProcess.features.require_module
   : await import("./index.js");
 `;
 
-/** @param {string} root the directory of the package, after it is packed */
-export function writeNativeEntry(root) {
-  const index = new PackedModule("index.js", readFileSync(join(root, "dist/index.js"), "utf8"));
-  const names = [...index.exports.keys()];
+/**
+ * Returns the texts of both entries, by their paths relative to dist.
+ * @param {ReadonlyMap<string, string>} packed the texts of the packed modules
+ */
+export function nativeEntries(packed) {
+  const names = [...new PackedModule("index.js", packed.get("index.js") ?? "").exports.keys()];
   // An ES module can import only the names that the text of a CommonJS module shows.
   const assignments = names.map((name) => `exports.${name} = dscheck.${name};\n`);
-  writeFileSync(join(root, "dist/native.cjs"), LOADING + assignments.join(""));
-  writeFileSync(
-    join(root, "dist/native.mjs"),
-    `${IMPORTING}export const { ${names.join(", ")} } = dscheck;\n`,
-  );
+  return new Map([
+    ["native.cjs", LOADING + assignments.join("")],
+    ["native.mjs", `${IMPORTING}export const { ${names.join(", ")} } = dscheck;\n`],
+  ]);
 }

@@ -1,41 +1,40 @@
 /**
- * Writes dist/.npmignore. The compiler writes a module and a declaration file for each source file, and the tests use
- * them. An installed dscheck runs only the entry points and their chunks, and needs only the declarations that its public
- * types import. This file is JavaScript because the build runs it on the oldest supported Node.js.
+ * Keeps the compiler's output out of the package, except for the declarations that the public types import.
+ *
+ * npm tests each file against all rules of its folder and of the folders above. So each folder gets its own exceptions:
+ * with one list, `npm pack` and `dscheck init` would take several times as long.
  */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { join, relative } from "node:path";
-
-/** Users reach these files of the compiler through package.json and examples/drivers/build.js. */
-const USED_DIRECTLY = ["index.d.ts", "cli/bugs/driver-build.js"];
+import { basename, dirname, join } from "node:path";
 
 const RELATIVE_IMPORT = /\b(?:from |import |import\()["'](\.[^"']+)\.[jt]s["']/g;
 
 /**
  * @param {string} dist
- * @param {readonly string[]} entries the absolute paths of the packed entry points
+ * @param {readonly string[]} built the files that the compiler has not written, relative to dist
  */
-export function writeNpmIgnore(dist, entries) {
-  const files = new Set([...entries, ...USED_DIRECTLY.flatMap((name) => withImports(join(dist, name)))]);
-  const names = [...files].map((file) => relative(dist, file).replaceAll("\\", "/")).sort();
-  const exceptions = ["chunks/*.js", "viewer/explore.js", "viewer/viewer.js", ...names].map(
-    (name) => `!/${name}\n`,
-  );
-  writeFileSync(join(dist, ".npmignore"), `*.js\n*.d.ts\n${exceptions.join("")}`);
+export function writeNpmIgnores(dist, built) {
+  const kept = [...built.map((name) => join(dist, name)), ...withImports(join(dist, "index.d.ts"))];
+  for (const [folder, files] of Map.groupBy(kept, dirname)) {
+    const exceptions = files.map((file) => `!/${basename(file)}`).sort();
+    // One rule covers the hundreds of chunks.
+    const rules = basename(folder) === "chunks" ? ["!*.js"] : exceptions;
+    const lines = folder === dist ? ["*.js", "*.d.ts", ...rules] : rules;
+    writeFileSync(join(folder, ".npmignore"), `${lines.join("\n")}\n`);
+  }
 }
 
 /**
- * Returns a module or declaration file, and all files that it imports directly or indirectly.
+ * Returns a declaration file, and all that it imports directly or indirectly.
  * @param {string} first
  */
 function withImports(first) {
-  const extension = first.endsWith(".d.ts") ? ".d.ts" : ".js";
   const files = new Set([first]);
   for (const file of files)
     for (const [, stem] of readFileSync(file, "utf8").matchAll(RELATIVE_IMPORT)) {
-      const imported = join(file, "..", stem + extension);
+      const imported = join(file, "..", `${stem}.d.ts`);
       // An import in the example of a doc comment names no file of the package.
       if (existsSync(imported)) files.add(imported);
     }
-  return [...files];
+  return files;
 }

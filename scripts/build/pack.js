@@ -1,95 +1,109 @@
 /**
  * Packs the command and the entry points of threads and processes, because loading hundreds of small modules takes
- * longer than checking a small model. Each packed module replaces the compiler's output at the same path. Shared code
- * goes to dist/chunks, along with the small dependencies and their licences; link.js turns the chunks into scripts.
- * This file is JavaScript because the build runs it on the oldest supported Node.js.
+ * longer than checking a small model. An entry point has the same path in dist as in src. Shared code goes to
+ * dist/chunks, along with the small dependencies and their licences; link.js turns the chunks into scripts.
  */
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { rm } from "node:fs/promises";
-import { dirname, join, relative, resolve } from "node:path";
+import { readdirSync, readFileSync } from "node:fs";
+import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
+import { entryPoints, sourcesWithUrl } from "./entry-points.js";
 import { link } from "./link.js";
-import { writeNpmIgnore } from "./npm-ignore.js";
 
-const dist = fileURLToPath(new URL("../../dist/", import.meta.url));
-const root = dirname(dist);
-await rm(join(dist, "chunks"), { recursive: true, force: true });
+/**
+ * Returns the texts of the entry points, the chunks and their licences, by their paths relative to dist.
+ * @param {string} root
+ */
+export async function packedFiles(root) {
+  const { modules, inputs } = await bundle(root);
+  return link(modules).set("chunks/LICENSES.txt", licencesOf(root, inputs));
+}
 
-/** The modules that specs import, that bin/dscheck.js loads, and that a Spark cluster starts. */
-const entries = new Set(
-  [
-    "index.js",
-    "spec/immutable.js",
-    "sanitizer/runtime/index.js",
-    "base/os/thread-pool.js",
-    "cli/main.js",
-    "spark/expanding-program.js",
-  ].map((name) => join(dist, name)),
-);
+/**
+ * Returns the ES modules that esbuild makes of the source, by their paths relative to dist, and the files that it has read.
+ * @param {string} root
+ */
+export async function bundle(root) {
+  const [src, dist] = [join(root, "src"), join(root, "dist")];
+  const sources = sourcesWithUrl(root);
+  const { metafile, outputFiles } = await build({
+    entryPoints: entryPoints(root, sources),
+    absWorkingDir: root,
+    outbase: src,
+    outdir: dist,
+    write: false,
+    bundle: true,
+    splitting: true,
+    metafile: true,
+    format: "esm",
+    platform: "node",
+    target: "node26",
+    // esbuild is a native program. The other two are large and seldom needed.
+    external: ["esbuild", "xmlbuilder2", "yaml"],
+    // Its main file hides its imports from a bundler.
+    alias: { "jsonc-parser": "jsonc-parser/lib/esm/main.js" },
+    chunkNames: "chunks/[hash]",
+    define: { "import.meta.url": "ownUrl" },
+    plugins: [ownUrls(src, sources), PACKAGES],
+    logLevel: "warning",
+  });
+  /** @type {[string, string][]} */
+  const modules = outputFiles.map(({ path, text }) => [
+    slashed(relative(dist, path)),
+    withPreamble(withConstants(text)),
+  ]);
+  return { modules: new Map(modules), inputs: Object.keys(metafile.inputs) };
+}
 
-// All other entry points are named by a URL relative to the module that starts them or passes them to a thread.
-for (const name of readdirSync(dist, { recursive: true, encoding: "utf8" })) {
-  if (!name.endsWith(".js")) continue;
-  const file = join(dist, name);
-  const urls = readFileSync(file, "utf8").matchAll(/new URL\("(\.\.?\/[^"]+\.js)", import\.meta\.url\)/g);
-  for (const [, relative] of urls) entries.add(resolve(dirname(file), relative));
+/** @param {string} path */
+function slashed(path) {
+  return path.replaceAll("\\", "/");
+}
+
+/**
+ * Packing moves code into chunks, but `import.meta.url` must name the module's own place in dist; see `define` and
+ * `withPreamble`.
+ * @param {string} src
+ * @param {ReadonlyMap<string, string>} sources
+ * @returns {import("esbuild").Plugin}
+ */
+function ownUrls(src, sources) {
+  // esbuild calls a plugin through a pipe, so the filter names only the files that need it.
+  const paths = [...sources.keys()].map((file) => relative(src, file).replaceAll("\\", "\\\\"));
+  const filter = new RegExp(`(?:${paths.join("|")})$`);
+  return {
+    name: "own-urls",
+    setup({ onLoad }) {
+      onLoad({ filter }, ({ path }) => {
+        const text = sources.get(path);
+        if (text === undefined) return undefined;
+        const place = JSON.stringify(slashed(relative(src, path)).replace(/\.ts$/, ".js"));
+        const url = `packedUrl.slice(0, packedUrl.lastIndexOf("/dist/") + 6) + ${place}`;
+        return { contents: `const ownUrl = ${url};\n${text}`, loader: "ts" };
+      });
+      onLoad({ filter: /\.m?js$/ }, ({ path }) => {
+        const text = readFileSync(path, "utf8");
+        if (!text.includes("import.meta.url")) return undefined;
+        return { contents: `const ownUrl = packedUrl;\n${text}`, loader: "js" };
+      });
+    },
+  };
 }
 
 /** @type {import("esbuild").Plugin} */
-const packing = {
-  name: "packing",
+const PACKAGES = {
+  name: "packages",
   setup({ onLoad, onResolve }) {
-    // Packing moves code into chunks, but `import.meta.url` must keep its value; see `define` and `withPreamble`.
-    onLoad({ filter: /\.m?js$/ }, ({ path }) => {
-      const text = readFileSync(path, "utf8");
-      if (!text.includes("import.meta.url")) return undefined;
-      const place = JSON.stringify(relative(dist, path).replaceAll("\\", "/"));
-      const url = path.startsWith(dist)
-        ? `packedUrl.slice(0, packedUrl.lastIndexOf("/dist/") + 6) + ${place}`
-        : "packedUrl";
-      return { contents: `const ownUrl = ${url};\n${text}`, loader: "js" };
-    });
     // The engine and the spec share one instance. The ES module loads faster: Node.js scans CommonJS for its exports.
     onResolve({ filter: /^immutable$/ }, () => ({ path: "immutable/dist/immutable.es.js", external: true }));
     // Pack only the parser of yargs, without the code that prints help.
     onResolve({ filter: /^yargs\/helpers$/ }, () => ({ path: "helpers", namespace: "yargs" }));
-    onLoad({ filter: /./, namespace: "yargs" }, () => ({
+    onLoad({ filter: /^helpers$/, namespace: "yargs" }, () => ({
       contents: 'export { default as Parser } from "yargs-parser";',
       resolveDir: dirname(fileURLToPath(import.meta.resolve("yargs"))),
     }));
   },
 };
-
-const { metafile } = await build({
-  entryPoints: [...entries],
-  absWorkingDir: root,
-  outbase: dist,
-  outdir: dist,
-  allowOverwrite: true,
-  bundle: true,
-  splitting: true,
-  metafile: true,
-  format: "esm",
-  platform: "node",
-  target: "node26",
-  // esbuild is a native program. The other two are large and seldom needed.
-  external: ["esbuild", "xmlbuilder2", "yaml"],
-  // Its main file hides its imports from a bundler.
-  alias: { "jsonc-parser": "jsonc-parser/lib/esm/main.js" },
-  chunkNames: "chunks/[hash]",
-  define: { "import.meta.url": "ownUrl" },
-  plugins: [packing],
-  logLevel: "warning",
-});
-
-/** @type {[string, string][]} */
-const outputs = Object.keys(metafile.outputs).map((path) => [
-  path.slice("dist/".length),
-  withPreamble(withConstants(readFileSync(join(root, path), "utf8"))),
-]);
-for (const [name, text] of link(new Map(outputs))) writeFileSync(join(dist, name), text);
-writeNpmIgnore(dist, [...entries]);
 
 /**
  * Turns the constants of the engine back into `const`, which speeds up the search loop. esbuild declares all top-level
@@ -101,7 +115,7 @@ function withConstants(packed) {
   const restored = (text) => text.replaceAll(/^var (?=[A-Z][A-Z\d_]+ = )/gm, "const ");
   const modules = packed.split(/^(?=\/\/ )/m);
   return modules
-    .map((text) => (/^\/\/ dist\/(?:engine|search|reduce|walks)\//.test(text) ? restored(text) : text))
+    .map((text) => (/^\/\/ src\/(?:engine|search|reduce|walks)\//.test(text) ? restored(text) : text))
     .join("");
 }
 
@@ -115,14 +129,19 @@ function withPreamble(packed) {
   return `const packedUrl = import.meta.url; ${/\brequire\b/.test(packed) ? requiring : ""}\n${packed}`;
 }
 
-const packages = Object.keys(metafile.inputs).flatMap(
-  (name) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(name) ?? [],
-);
-const licences = [...new Set(packages)].sort().map((path) => {
-  const directory = join(root, path);
-  const { name, version, license } = JSON.parse(readFileSync(join(directory, "package.json"), "utf8"));
-  const file = readdirSync(directory).find((other) => /^licen[cs]e/i.test(other));
-  const text = file === undefined ? "" : `\n\n${readFileSync(join(directory, file), "utf8").trim()}`;
-  return `${name} ${version}, ${license}${text}\n`;
-});
-writeFileSync(join(dist, "chunks/LICENSES.txt"), licences.join("\n---\n\n"));
+/**
+ * Returns the licences of the packages that the inputs belong to.
+ * @param {string} root
+ * @param {readonly string[]} inputs
+ */
+function licencesOf(root, inputs) {
+  const packages = inputs.flatMap((name) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(name) ?? []);
+  const licences = [...new Set(packages)].sort().map((path) => {
+    const directory = join(root, path);
+    const { name, version, license } = JSON.parse(readFileSync(join(directory, "package.json"), "utf8"));
+    const file = readdirSync(directory).find((other) => /^licen[cs]e/i.test(other));
+    const text = file === undefined ? "" : `\n\n${readFileSync(join(directory, file), "utf8").trim()}`;
+    return `${name} ${version}, ${license}${text}\n`;
+  });
+  return licences.join("\n---\n\n");
+}

@@ -1,7 +1,7 @@
 /** The browser that the tests drive: whichever Chromium or Chrome the machine has. `.ci/chromium` installs one. */
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
-import { type Browser, chromium } from "playwright-core";
+import { type Browser, chromium } from "../tools/playwright.ts";
 
 const NAMES = ["google-chrome-stable", "google-chrome", "chromium", "chromium-browser"];
 

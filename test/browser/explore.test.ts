@@ -1,14 +1,12 @@
 /** `dscheck explore` as somebody uses it: steps picked by key and mouse, back and forward, a violation, a link. */
-import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { join } from "node:path";
-import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { dscheck, Scratch } from "../cli/binary.ts";
+import type { Browser, Page } from "../tools/playwright.ts";
+import { AXE } from "../tools/playwright.ts";
 import { explore, type Running } from "../viewer/explore/running.ts";
 import { launchBrowser } from "./chromium.ts";
 
-const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 const DIE_HARD = "specs/classic/die-hard.ts";
 
 const scratch = new Scratch();

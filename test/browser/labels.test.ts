@@ -4,10 +4,10 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { htmlReport } from "../../src/report/formats/html.ts";
 import { dscheck } from "../cli/binary.ts";
+import type { Browser, Page } from "../tools/playwright.ts";
 import { syntheticInput } from "../viewer/synthetic.ts";
 import { launchBrowser } from "./chromium.ts";
 

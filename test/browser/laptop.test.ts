@@ -2,9 +2,9 @@
 // @module-tag costly
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { dscheck, Scratch } from "../cli/binary.ts";
+import type { Browser, Locator, Page } from "../tools/playwright.ts";
 import { launchBrowser } from "./chromium.ts";
 
 const SCREEN = { width: 1366, height: 768 };

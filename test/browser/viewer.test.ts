@@ -1,18 +1,17 @@
 /** The trace viewer as its reader uses it: opened from a file, by keyboard, mouse and address, light and dark. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { htmlReport } from "../../src/report/formats/html.ts";
 import { dscheck } from "../cli/binary.ts";
+import type { Browser, BrowserContextOptions, Locator, Page } from "../tools/playwright.ts";
+import { AXE } from "../tools/playwright.ts";
 import { syntheticInput, withCauses, withEnding } from "../viewer/synthetic.ts";
 import { launchBrowser } from "./chromium.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "dscheck-viewer-"));
-const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
 let browser: Browser;
 let pages: Page[] = [];

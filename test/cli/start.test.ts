@@ -5,21 +5,31 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { BINARY, cleanEnvironment, ROOT, Scratch } from "./binary.ts";
 
-/** Runs `dscheck --version` in a Node.js that says it is another one. */
-function versionWith(node: string, pnp?: string): { readonly code: number | null; readonly stderr: string } {
+/** Runs a program in a Node.js that says it is another one. */
+function ranWith(words: readonly string[], node: string, pnp?: string) {
   const versions = JSON.stringify({ node, pnp });
   const pretend = `Object.defineProperty(process, "versions", { value: { ...process.versions, ...${versions} } });`;
   const { status, stderr } = spawnSync(
     process.execPath,
-    ["--import", `data:text/javascript,${encodeURIComponent(pretend)}`, BINARY, "--version"],
+    ["--import", `data:text/javascript,${encodeURIComponent(pretend)}`, ...words],
     { env: cleanEnvironment(), encoding: "utf8" },
   );
   return { code: status, stderr };
 }
 
+const versionWith = (node: string, pnp?: string) => ranWith([BINARY, "--version"], node, pnp);
+
 test.each(["20.19.0", "24.15.0", "25.9.0"])("Node.js %s is refused", (node) => {
   const stderr = `dscheck: requires Node.js 26 or later; found ${node}\n`;
   expect(versionWith(node)).toEqual({ code: 153, stderr });
+});
+
+test("the build refuses an older Node.js too, and so does an import of the package", () => {
+  const reason = "requires Node.js 26 or later; found 24.15.0\n";
+  const build = ranWith([join(ROOT, "scripts/build/build.js")], "24.15.0");
+  expect(build).toEqual({ code: 153, stderr: `dscheck: ${reason}` });
+  const imported = ranWith([join(ROOT, "dist/index.js")], "24.15.0");
+  expect(imported).toEqual({ code: 1, stderr: expect.stringContaining(`Error: dscheck ${reason}`) });
 });
 
 test.each(["26.0.0", "100.0.0"])("Node.js %s is not", (node) => {

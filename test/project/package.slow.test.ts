@@ -17,7 +17,7 @@ const BUNDLED = [
   "dist/native.mjs",
   ...["explore.js", "viewer.css", "viewer.js"].map((name) => `dist/viewer/${name}`),
   "dist/check/types/immutable.d.cts",
-  ...["driver", "expanding", "storage_claim", "storage_files"].map((name) => `dist/check/spark/${name}.py`),
+  ...["driver", "expanding", "storage_claim", "storage_files"].map((name) => `dist/spark/${name}.py`),
 ];
 
 const scratch = new Scratch();
@@ -73,8 +73,8 @@ console.log(JSON.stringify({ verdict: report.verdict, states: report.states }));
 
 const TSCONFIG = {
   compilerOptions: {
-    target: "es2023",
-    lib: ["es2023", "dom"],
+    target: "esnext",
+    lib: ["esnext", "dom"],
     module: "nodenext",
     strict: true,
     noEmit: true,

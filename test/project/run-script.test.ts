@@ -34,7 +34,7 @@ describe.skipIf(NO_SHELL_SCRIPTS)(".ci/run", () => {
     const afterInstalling = (...words: string[]): string[] => {
       const { status, commands } = run(words);
       expect([status, commands[0]]).toEqual([0, "npm ci"]);
-      return commands.slice(1);
+      return commands.slice(1).filter((command) => command !== "npm run --silent build");
     };
     const shards: string[] = strategy.matrix.shard;
     const slow = shards.filter((shard) => shard.startsWith("slow-"));

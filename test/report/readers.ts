@@ -4,7 +4,6 @@ import { createRequire } from "node:module";
 import Draft04 from "ajv-draft-04";
 import addFormats from "ajv-formats";
 import { XMLParser, XMLValidator } from "fast-xml-parser";
-import mermaid from "mermaid";
 
 const require = createRequire(import.meta.url);
 
@@ -64,9 +63,4 @@ const validator = (() => {
 export function sarifErrors(text: string): string[] {
   validator(JSON.parse(text));
   return (validator.errors ?? []).map(({ instancePath, message }) => `${instancePath} ${message ?? ""}`);
-}
-
-/** Throws when Mermaid cannot read a diagram. */
-export async function readDiagram(text: string): Promise<string> {
-  return (await mermaid.parse(text)).diagramType;
 }

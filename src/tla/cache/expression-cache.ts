@@ -13,7 +13,7 @@ import { type Frame, Thunk } from "../compile/frame.ts";
 import { NoValue } from "../errors.ts";
 import type { Variable } from "../terms/term.ts";
 import { Lazy, type LazyValue } from "../values/lazy.ts";
-import { missCount } from "../values/misses.ts";
+import { missesSoFar } from "../values/misses.ts";
 import { isTolerant } from "../values/order.ts";
 import type { TlaValue } from "../values/value.ts";
 import { addWork } from "../values/work.ts";
@@ -119,12 +119,12 @@ export class ExpressionCache {
 
   #record(number: number, frame: Frame, args: readonly Argument[]): LazyValue {
     const recording = new Recording(frame, args);
-    const missesBefore = missCount;
+    const missesBefore = missesSoFar();
     const wasOrderRead = takeOrderRead();
     try {
       const result = recording.evaluate(this.#all.variables, this.#run);
       if (takeOrderRead()) noteOrderRead();
-      else if (recording.isComplete && missCount === missesBefore && !(result instanceof Lazy))
+      else if (recording.isComplete && missesSoFar() === missesBefore && !(result instanceof Lazy))
         this.#store(number, recording, result);
       return result;
     } finally {

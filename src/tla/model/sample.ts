@@ -7,7 +7,7 @@ import { nextSeed } from "../../base/congruential.ts";
 import { Frame } from "../compile/frame.ts";
 import { attempt } from "../errors.ts";
 import type { Program } from "../program.ts";
-import { drawCount } from "../values/chance.ts";
+import { drawsSoFar } from "../values/chance.ts";
 import { codeOf } from "../values/code.ts";
 import { force } from "../values/lazy.ts";
 import { listingAtMost } from "../values/sets.ts";
@@ -58,7 +58,7 @@ export function sampleOf(
     program.actionConstraints,
   ].map((all) => all.map(({ term }) => program.evaluator(term)));
   const seen = new Map<string, VariableValues>();
-  const drawnBefore = drawCount;
+  const drawnBefore = drawsSoFar();
   let steps = 0;
   let runs = 0;
   let seed = 1;
@@ -70,7 +70,7 @@ export function sampleOf(
   return [...seen.values()];
 
   function isTired(): boolean {
-    return steps >= STEPS_MAX || runs >= RUNS_MAX || drawCount - drawnBefore >= DRAWS_MAX;
+    return steps >= STEPS_MAX || runs >= RUNS_MAX || drawsSoFar() - drawnBefore >= DRAWS_MAX;
   }
 
   function walk(): void {

@@ -56,7 +56,9 @@ class Stream {
 
 let current: Stream | null = null;
 
-export let drawCount = 0;
+let drawCount = 0;
+
+export const drawsSoFar = (): number => drawCount;
 
 function within<T>(stream: Stream, run: () => T): T {
   const outer = current;

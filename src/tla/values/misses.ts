@@ -6,8 +6,10 @@ import type { SourceLocation } from "../../spec/call-site.ts";
 
 let misses: SourceLocation[] | null = null;
 
+let missCount = 0;
+
 /** Counts the misses in this thread, including those that are not collected. */
-export let missCount = 0;
+export const missesSoFar = (): number => missCount;
 
 export function missed(place: SourceLocation): void {
   missCount++;

@@ -2,8 +2,9 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { dscheck, Scratch } from "../../cli/binary.ts";
-import { readDiagram, sarifErrors } from "../../report/readers.ts";
+import { sarifErrors } from "../../report/readers.ts";
 import { NO_SHELL_SCRIPTS } from "../../support/platform.ts";
+import { readDiagram } from "../../tools/mermaid.ts";
 import { type ActionRun, runAction } from "./github-runner.ts";
 import { BAD, GOOD, INVARIANT_LINE, Repository, type SarifText } from "./repository.ts";
 

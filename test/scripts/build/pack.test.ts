@@ -104,7 +104,7 @@ import { pathToFileURL } from "node:url";
   expect(printedBy(program, ROOT)).toBe(true);
 });
 
-const COUNTER = "var count = 0; function add() { count++; } export { add, count };";
+const COUNTER = "var total = 0; var add = () => total++; var count = () => total; export { add, count };";
 
 const MODULES = {
   "chunks/counter.js": COUNTER,
@@ -114,7 +114,7 @@ const MODULES = {
     import path, { basename } from "node:path";
     import word from "word";
     var seen = async () => ({
-      now,
+      now: now(),
       shadowed: ((now) => now)(7),
       word,
       file: basename(import.meta.url),
@@ -127,7 +127,7 @@ const MODULES = {
   "deep/other.js": 'import { add } from "../chunks/counter.js"; export { add };',
   "main.js": `
     import { add, count } from "./chunks/counter.js";
-    const before = count;
+    const before = count();
     const [lazy] = await Promise.all([import("./chunks/lazy.js"), import("./chunks/lazy.js")]);
     add();
     console.log(JSON.stringify({ before, ...(await lazy.default()) }));`,
@@ -136,7 +136,7 @@ const MODULES = {
 test.each([
   ["plain", (modules: Map<string, string>) => modules],
   ["linked", link],
-])("%s modules run once, see changed variables, and find packages", (form, convert) => {
+])("%s modules run once, share their state, and find packages", (form, convert) => {
   scratch.write("package.json", '{ "type": "module" }');
   scratch.write("node_modules/word/index.js", 'module.exports = "found";');
   for (const [name, text] of convert(new Map(Object.entries(MODULES))))
@@ -168,7 +168,9 @@ test.each([
   ["let n = 0; function createLoop() { n++; } recompiled(createLoop);", "cannot share the variable n"],
   ["await 1;", "await is only valid"],
   ['export * from "word";', "export each name singly"],
-  ['import { count } from "./counter.js"; export { count };', "re-exports the variable count"],
+  ['export { word } from "word";', "export each name singly"],
+  ["export const one = 1;", "export each name singly"],
+  ["recompiled(loops[0]);", "pass the name of a function"],
 ])("the build refuses a chunk that a script cannot express: %s", (text, message) => {
   const modules = { "chunks/counter.js": COUNTER, "chunks/other.js": text };
   expect(() => link(new Map(Object.entries(modules)))).toThrow(message);

@@ -1,7 +1,7 @@
 /** The tree of the TLA+ project's tree-sitter grammar as an outline (ours.ts). Proofs are left out, as in our tree. */
 import { createRequire } from "node:module";
-import { Language, type Node, Parser } from "web-tree-sitter";
 import { SPELLINGS } from "../../../src/tla/syntax/symbols.ts";
+import { Language, type Node, Parser } from "../../tools/tree-sitter.ts";
 import type { Outline } from "./ours.ts";
 
 await Parser.init();
