@@ -16,7 +16,7 @@ import struct
 import subprocess
 import sys
 import zipimport
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator
 from io import BufferedIOBase
 from typing import IO, Any
 
@@ -45,8 +45,6 @@ NOT_STARTED = 127
 
 # The stack size of a worker thread, in KiB. With less, a recursive operator could work in memory and overflow here.
 STACK = "--stack-size=3904"
-
-HUGE_PAGES = "glibc.malloc.hugetlb"
 
 # The kinds of rows. A row is (partition, (kind, bytes)). Each partition receives its KNOWN rows last.
 REPORT, FAILED, FOUND, KNOWN = range(4)
@@ -109,14 +107,6 @@ def _forget_archives() -> None:
             del sys.path_importer_cache[path]
 
 
-def _environment() -> Mapping[str, str]:
-    """Returns an environment that gives Node.js huge pages; see huge-pages.ts. Other C libraries ignore the setting."""
-    given = os.environ.get("GLIBC_TUNABLES", "")
-    if HUGE_PAGES in given:
-        return os.environ
-    return {**os.environ, "GLIBC_TUNABLES": f"{given}:{HUGE_PAGES}=1".lstrip(":")}
-
-
 def _started(search: str) -> subprocess.Popen[bytes]:
     global _process, _search
     _forget_archives()
@@ -131,7 +121,7 @@ def _started(search: str) -> subprocess.Popen[bytes]:
         # Spark unpacks files without their permissions.
         os.chmod(node, 0o755)
         command = [node, STACK, program, os.path.join(root, search)]
-        _process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, env=_environment())
+        _process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
         _search = search
         # Spark collects Python's garbage after each task. Exempt the loaded modules, which take most of that time.
         gc.freeze()

@@ -6,8 +6,8 @@ import { IS_FULL } from "./full.ts";
 const require = createRequire(import.meta.url);
 const built: typeof import("../../src/index.ts") = require("../../dist/index.js");
 
-// With this setting, check() starts no child process for huge pages. A child would lack the code cache and the flags of V8.
-if (!IS_FULL) process.env.GLIBC_TUNABLES = "glibc.malloc.hugetlb=0";
+// With a flag of the debugger, check() starts no child process. A child would lack the code cache and the flags of V8.
+if (!IS_FULL) process.execArgv.push("--inspect-port=0");
 
 export type { CheckOptions, CheckReport };
 

@@ -1,33 +1,41 @@
 /**
- * Enables huge pages, which halve the time of large searches because those access memory at random. In Linux's
- * `madvise` mode, glibc requests huge pages only if an environment variable is set when the process starts. On other
- * systems huge pages are either always on or always off.
+ * Asks Linux for huge pages. They speed up a large search, because it accesses its tables at random. In the kernel's
+ * usual mode, `madvise`, only memory that asks for huge pages gets them.
  */
 
-import { readFileSync } from "node:fs";
-import { orElse } from "../errors.ts";
+const HUGE_PAGE_BYTES = 2 ** 21;
 
-const TUNABLE = "glibc.malloc.hugetlb";
+/** The start of a buffer keeps small pages. A small search uses no more, and would spend its time on clearing huge ones. */
+const SMALL_BYTES = 2 * HUGE_PAGE_BYTES;
 
-/** Returns an environment that gives a new process huge pages; null if it would have no effect or is already set. */
-export function withHugePages(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv | null {
-  const { GLIBC_TUNABLES: given } = environment;
-  if (process.platform !== "linux" || given?.includes(TUNABLE) === true) return null;
-  if (!read("/sys/kernel/mm/transparent_hugepage/enabled").includes("[madvise]")) return null;
-  // Test whether glibc supports the tunable by looking for its name in the dynamic loader. musl has no tunables.
-  const [loader] = /\/\S*\/ld-linux\S*/.exec(read("/proc/self/maps").toString()) ?? [];
-  if (loader === undefined || !read(loader).includes(TUNABLE)) return null;
-  const tunables = given === undefined || given === "" ? "" : `${given}:`;
-  return { ...environment, GLIBC_TUNABLES: `${tunables}${TUNABLE}=1` };
+/** The number is the same on all processors that Node.js supports. */
+const MADV_HUGEPAGE = 14;
+
+const MADVISE = { arguments: ["pointer", "uint64", "int32"], return: "int32" } as const;
+
+/** This is only advice: it changes no content, and a kernel without huge pages ignores it. */
+export function requestHugePages(regions: readonly NodeJS.TypedArray[]): void {
+  if (process.platform !== "linux" || process.permission?.has("ffi") === false) return;
+  const ffi = loadWithoutWarning();
+  if (ffi === undefined) return;
+  using library = ffi.dlopen(null, { madvise: MADVISE });
+  const page = BigInt(HUGE_PAGE_BYTES);
+  for (const region of regions) {
+    const address = ffi.getRawPointer(region);
+    const start = ((address + BigInt(SMALL_BYTES)) / page) * page;
+    const end = ((address + BigInt(region.byteLength)) / page) * page;
+    if (start < end) library.functions.madvise(start, end - start, MADV_HUGEPAGE);
+  }
 }
 
-/** Removes the setting that `withHugePages` added, so that the spec sees the user's original environment. */
-export function hideHugePages(environment: NodeJS.ProcessEnv): void {
-  const given = environment.GLIBC_TUNABLES?.replace(new RegExp(`:?${TUNABLE}=1$`), "") ?? "";
-  if (given === "") delete environment.GLIBC_TUNABLES;
-  else environment.GLIBC_TUNABLES = given;
-}
-
-function read(file: string): Buffer {
-  return orElse(() => readFileSync(file), Buffer.alloc(0));
+/** Returns undefined in the first releases of Node.js 26, which lack this module or need a flag for it. */
+function loadWithoutWarning(): typeof import("node:ffi") | undefined {
+  const { emitWarning } = process;
+  // Node.js warns that the module is experimental, which is nothing that a user of dscheck can act on.
+  process.emitWarning = () => {};
+  try {
+    return process.getBuiltinModule("node:ffi");
+  } finally {
+    process.emitWarning = emitWarning;
+  }
 }

@@ -65,7 +65,7 @@ export function changedVariable(read: VariablesRead): string | null {
 }
 
 function variableHash(name: string): string {
-  // Ignore GLIBC_TUNABLES, because dscheck itself sets it for the child process that searches.
+  // The hashes in stored searches omit GLIBC_TUNABLES, which only tunes the C library.
   const isIgnored = (one: string): boolean => one === LAST_COMMAND || one === "GLIBC_TUNABLES";
   if (name !== ALL_NAMES) return hashOf(JSON.stringify(isIgnored(name) ? null : (process.env[name] ?? null)));
   return hashOf(

@@ -1,10 +1,9 @@
 /**
- * Runs one check, from options to report, for `dscheck check` and `check()`. The command searches in a child process.
- * `check()` uses a child process only if that enables huge pages. Otherwise it searches in this process.
+ * Runs one check, from options to report, for `dscheck check` and `check()`. Both search in a child process,
+ * except under a debugger or a profiler.
  */
 
 import { orElse } from "../../base/errors.ts";
-import { withHugePages } from "../../base/os/huge-pages.ts";
 import type { CheckpointOptions } from "../../search/checkpoint/options.ts";
 import { hasRoomForReuse } from "../../search/threads/pool.ts";
 import { specPath } from "../load/spec-path.ts";
@@ -79,8 +78,7 @@ async function checkSomewhere(
   hooks: CheckHooks,
 ): Promise<FinishedRun> {
   if (started !== null) return started.check(path, options, hooks);
-  const gainsHugePages = !isDebugged() && withHugePages(process.env) !== null;
-  return gainsHugePages ? checkApart(path, options, hooks) : checkAndFree(path, options, hooks);
+  return isDebugged() ? checkAndFree(path, options, hooks) : checkApart(path, options, hooks);
 }
 
 /** Locks the checkpoint directory. The parent process holds the lock, as it outlives the child that searches. */

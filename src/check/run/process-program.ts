@@ -2,7 +2,6 @@
 
 import { parse } from "node:path";
 import { hideFreshPages } from "../../base/os/fresh-pages.ts";
-import { hideHugePages } from "../../base/os/huge-pages.ts";
 import { otherProcesses } from "../../base/os/other-processes.ts";
 import { removeDirectory, useTemporaryRoot } from "../../base/os/temporary-directory.ts";
 import { specScope } from "../../base/spec-scope.ts";
@@ -66,7 +65,6 @@ async function cleanUp(): Promise<boolean> {
 }
 
 countBeside(otherProcesses());
-hideHugePages(process.env);
 hideFreshPages(process.env);
 process.on("message", (message: ToProcess) => {
   if (message.type === "check") void answer(message);

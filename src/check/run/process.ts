@@ -1,5 +1,5 @@
 /**
- * Runs a check in a child process, for two reasons: huge pages can be enabled only when a process starts, and the
+ * Runs a check in a child process, for two reasons: the settings of V8 and malloc affect a whole process, and the
  * child's exit frees the memory of a large search. The child sends its progress and result, and exits whenever the
  * parent does. After a small check, it can stay for the next one (runner.ts).
  */
@@ -7,7 +7,6 @@ import { type ChildProcess, fork } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { EXIT, UserError } from "../../base/errors.ts";
 import { withFreshPages } from "../../base/os/fresh-pages.ts";
-import { withHugePages } from "../../base/os/huge-pages.ts";
 import { removeDirectory, temporaryDirectory } from "../../base/os/temporary-directory.ts";
 import { grouped } from "../../base/text/layout.ts";
 import { repeatText } from "../../report/progress/found-text.ts";
@@ -164,7 +163,7 @@ export class CheckProcess {
 
 /** Node.js throws some errors of a start. It reports others, such as a lack of file descriptors, by the event "error". */
 function startChild(): ChildProcess {
-  const environment = withFreshPages(withHugePages(process.env) ?? process.env);
+  const environment = withFreshPages(process.env);
   try {
     return fork(fileURLToPath(new URL("./process-main.js", import.meta.url)), [], {
       env: inheritedEnvironment(environment),

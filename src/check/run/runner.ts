@@ -40,7 +40,7 @@ let staysInThisProcess = false;
 /** Null until a check needs it. */
 let warm: typeof import("./warm-processes.ts") | null = null;
 
-/** Runs all later checks in this process. A large check then gets no huge pages. */
+/** Runs all later checks in this process. */
 export function checkInThisProcess(): void {
   staysInThisProcess = true;
 }

@@ -1,11 +1,10 @@
-/** The process that searches: it has huge pages where there are any, hides that from the spec, and outlives nobody. */
+/** The process that searches: a failed start gives its cause, and the process ends with its parent. */
 import { spawn } from "node:child_process";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { afterAll, describe, expect, test } from "vitest";
+import { afterAll, expect, test } from "vitest";
 import { EXIT } from "../../../src/base/errors.ts";
-import { hideHugePages, withHugePages } from "../../../src/base/os/huge-pages.ts";
 import { checkOptions } from "../../../src/check/options/options.ts";
 import { CheckProcess } from "../../../src/check/run/process.ts";
 import { BINARY, cleanEnvironment, inNewProcess, ROOT, Scratch, specText } from "../../cli/binary.ts";
@@ -13,9 +12,6 @@ import { NO_SIGNALS } from "../../support/platform.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
-
-const ENABLED = "/sys/kernel/mm/transparent_hugepage/enabled";
-const isAskedFor = existsSync(ENABLED) && readFileSync(ENABLED, "utf8").includes("[madvise]");
 
 test("a process that cannot start gives the cause, and needs no end", async () => {
   const { execPath } = process;
@@ -35,43 +31,6 @@ test.skipIf(NO_SIGNALS)("Ctrl-C is an interrupt, also if it kills the process wh
     NODE_OPTIONS: `--require ${JSON.stringify(preload)}`,
   });
   expect([code, stderr]).toEqual([EXIT.interrupted, "dscheck: interrupted\n"]);
-});
-
-describe("huge pages", () => {
-  test.runIf(isAskedFor && withHugePages({}) !== null)("are added to the existing tunables", () => {
-    const name = "GLIBC_TUNABLES";
-    expect(withHugePages({ A: "1" })).toEqual({ A: "1", [name]: "glibc.malloc.hugetlb=1" });
-    expect(withHugePages({ [name]: "glibc.malloc.check=1" })).toEqual({
-      [name]: "glibc.malloc.check=1:glibc.malloc.hugetlb=1",
-    });
-  });
-
-  test("are not requested twice, or against the user's setting", () => {
-    for (const value of ["1", "0"])
-      expect(withHugePages({ GLIBC_TUNABLES: `glibc.malloc.hugetlb=${value}` })).toBeNull();
-  });
-
-  test.each([{}, { GLIBC_TUNABLES: "glibc.malloc.check=1", A: "1" }])(
-    "the environment %j is restored afterwards",
-    (given) => {
-      const environment = withHugePages(given) ?? { ...given };
-      hideHugePages(environment);
-      expect(environment).toEqual(given);
-    },
-  );
-
-  test.runIf(isAskedFor && withHugePages({}) !== null)(
-    "a search uses them, and its spec does not see the setting",
-    () => {
-      const text = specText({
-        before: `import { readFileSync } from "node:fs";
-        const asked = readFileSync("/proc/self/environ", "utf8").includes("glibc.malloc.hugetlb=1");
-        console.log(\`asked: \${asked}, seen: \${process.env.GLIBC_TUNABLES}\`);`,
-      });
-      const { stderr } = inNewProcess([scratch.write("pages.ts", text)]);
-      expect(stderr).toBe("asked: true, seen: undefined\n");
-    },
-  );
 });
 
 test("when the command is killed, the process that searches for it ends as well", async () => {

@@ -180,8 +180,8 @@ test("importing dscheck in a spec loads nothing of the command or the engine", (
 
 test("finds the files of a spec after the program has changed its directory", () => {
   const program = `(async () => {
-    // Without huge pages, the checks run in the program's own process.
-    process.env.GLIBC_TUNABLES = "glibc.malloc.hugetlb=0";
+    // With a flag of the debugger, the checks run in the program's own process.
+    process.execArgv.push("--inspect-port=0");
     await check("test/fixtures/counters.ts");
     process.chdir("test");
     return check("fixtures/counters.ts");

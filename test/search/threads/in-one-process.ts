@@ -18,9 +18,9 @@ export interface Called {
   readonly reservedMiB: number;
 }
 
-/** By default, check() searches in a child process if that gives it huge pages. */
+/** check() searches in a child process, except with a flag of the debugger. This flag starts no debugger. */
 export const PLACES = {
-  "the calling process": { GLIBC_TUNABLES: "glibc.malloc.hugetlb=0" },
+  "the calling process": { NODE_OPTIONS: "--inspect-port=0" },
   "the default process": {},
 };
 
