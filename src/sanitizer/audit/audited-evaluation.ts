@@ -3,7 +3,6 @@
  * other audited-*.ts files implement it for each kind of function.
  */
 
-import { cached } from "../../base/maps.ts";
 import type { Engine } from "../../engine/engine.ts";
 import { type Read, SHAPE } from "../../engine/evaluation/observe.ts";
 import { mapped } from "../../engine/mapped.ts";
@@ -28,7 +27,7 @@ export function auditContext({ model, parts, transitions, checks, ignored, space
       last = state.slice();
       renamed.clear();
     }
-    return cached(renamed, renaming.rank, () => canonicalizer.permute(state, renaming));
+    return renamed.getOrInsertComputed(renaming.rank, () => canonicalizer.permute(state, renaming));
   }
 }
 

@@ -1,6 +1,5 @@
 /** Tests the claims of `m.ignore` on the observations of one worker. ignored-audit.ts lists the claims. */
 
-import { cached } from "../../base/maps.ts";
 import type { Engine } from "../../engine/engine.ts";
 import type { FilteredLink } from "../../engine/ignore/ignored.ts";
 import type { Renaming } from "../../engine/symmetry/renamings.ts";
@@ -60,7 +59,7 @@ export class IgnoredClaims {
   #sentTo(network: StateVariable): Map<number, readonly MessageOnLink[]> {
     const { swaps } = this.#observations;
     const { parts, ignored } = this.#engine;
-    return cached(this.#knownSent, network, () => sentOn(network, parts, ignored, swaps));
+    return this.#knownSent.getOrInsertComputed(network, () => sentOn(network, parts, ignored, swaps));
   }
 
   /**
@@ -86,7 +85,7 @@ export class IgnoredClaims {
       const delivery = tryDelivery({ link: link.slot, message, receiver, value, asksAlwaysTaken });
       if (!delivery.isTaken) this.untaken.add(link.network.ordinal);
       if (wrongWith(delivery, one) === null)
-        cached(noEffect, delivery.seen, () => new Set()).add(project(delivery.seen, value));
+        noEffect.getOrInsertComputed(delivery.seen, () => new Set()).add(project(delivery.seen, value));
       return { delivery, seen: asked | delivery.seen };
     };
     let seen = ignored.positionsAsked(link);
@@ -163,19 +162,22 @@ export class IgnoredClaims {
     const sent = this.#sentTo(network).get(receiver) ?? [];
     for (;;) {
       const asked = ignored.positionsAsked(link);
-      const missing = cached(this.#knownMissing, `${link.ordinal} ${read} ${projection} ${asked}`, () => {
-        const projections = choices.projectionsOf(kind, read | asked);
-        const values = new Map<number, number>();
-        for (let value = 0; value < parts.storedCount(kind); value++)
-          if (known.of(value) === projection && !values.has(projections.of(value)))
-            values.set(projections.of(value), value);
-        return sent
-          .filter((one) => one.link === link)
-          .flatMap(({ message }) => {
-            const value = [...values.values()].find((each) => ignored.isIgnored(link, message, each));
-            return value === undefined ? [] : [{ message, link, value }];
-          });
-      });
+      const missing = this.#knownMissing.getOrInsertComputed(
+        `${link.ordinal} ${read} ${projection} ${asked}`,
+        () => {
+          const projections = choices.projectionsOf(kind, read | asked);
+          const values = new Map<number, number>();
+          for (let value = 0; value < parts.storedCount(kind); value++)
+            if (known.of(value) === projection && !values.has(projections.of(value)))
+              values.set(projections.of(value), value);
+          return sent
+            .filter((one) => one.link === link)
+            .flatMap(({ message }) => {
+              const value = [...values.values()].find((each) => ignored.isIgnored(link, message, each));
+              return value === undefined ? [] : [{ message, link, value }];
+            });
+        },
+      );
       if (asked === ignored.positionsAsked(link)) return missing;
     }
   }

@@ -1,6 +1,5 @@
 /** The values and changes that one worker has seen in the receivers of `m.ignore`; see ignored-audit.ts. */
 
-import { cached } from "../../base/maps.ts";
 import type { Engine } from "../../engine/engine.ts";
 import type { ChosenValues } from "./chosen-values.ts";
 
@@ -44,7 +43,7 @@ export class Receivers {
 
   /** Returns past values of a receiver, one for each distinct combination of the fields in the mask `seen`. */
   differentIn(receiver: number, seen: number): readonly number[] {
-    return cached(this.#different, `${receiver} ${seen}`, () => {
+    return this.#different.getOrInsertComputed(`${receiver} ${seen}`, () => {
       const projections = this.#choices.projectionsOf(this.#engine.parts.kindAt[receiver], seen);
       const values = [...this.valuesAt[receiver]!];
       return [...new Map(values.map((value) => [projections.of(value), value])).values()];
@@ -53,7 +52,7 @@ export class Receivers {
 
   /** Returns the receiver's changes to the fields in mask `seen`. Changes equal in these fields are listed once. */
   changesIn(receiver: number, seen: number): readonly ReceiverChange[] {
-    return cached(this.#differentChanges, `${receiver} ${seen}`, () => {
+    return this.#differentChanges.getOrInsertComputed(`${receiver} ${seen}`, () => {
       const projections = this.#choices.projectionsOf(this.#engine.parts.kindAt[receiver], seen);
       const byProjections = new Map<string, ReceiverChange>();
       for (const change of this.changesAt[receiver]!.values()) {

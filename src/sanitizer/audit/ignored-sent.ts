@@ -1,6 +1,5 @@
 /** Lists the messages of a network for ignored-audit.ts, each with the reasons why an action must consume it. */
 
-import { addTo } from "../../base/maps.ts";
 import type { FilteredLink, IgnoredMessages } from "../../engine/ignore/ignored.ts";
 import { NOTE_TAGS } from "../../engine/parts/note-tags.ts";
 import type { PartStore } from "../../engine/parts/part-store.ts";
@@ -73,7 +72,7 @@ export function sentOn(
         withFaults: true,
       });
     for (const link of ignored.linksAt[locateMessage(network, value)])
-      addTo(all, link.receiver, { message, link, text: show(value), waiting });
+      all.getOrInsert(link.receiver, []).push({ message, link, text: show(value), waiting });
   }
   for (const sent of all.values()) sent.sort((a, b) => (a.text < b.text ? -1 : a.text > b.text ? 1 : 0));
   return new Map([...all].sort(([a], [b]) => a - b));

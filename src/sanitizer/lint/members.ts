@@ -2,7 +2,6 @@
  * Passes the members that the spec's own code reads to sanitizer/runtime/members.ts, which refuses an unknown field, the
  * `length` or `[k]` of a collection, and a method that is not called. A read that expects a missing member is exempt.
  */
-import { cached } from "../../base/maps.ts";
 import { declareTemporary, isWritten, RUNTIME, tokenAfter, wrapObjectOf } from "./hooks.ts";
 import { keyName, type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
@@ -84,7 +83,7 @@ function needOf(module: ParsedModule, node: Member, name: string, keys: Readonly
 function calledMembers(module: ParsedModule): Map<string | null, SyntaxNode[]> {
   const called = new Map<string | null, SyntaxNode[]>();
   for (const node of module.nodes)
-    if (node.type === "CallExpression") cached(called, propertyName(node.callee), () => []).push(node.callee);
+    if (node.type === "CallExpression") called.getOrInsert(propertyName(node.callee), []).push(node.callee);
   return called;
 }
 

@@ -1,6 +1,5 @@
 /** A rule is a visitor of a bundle's syntax tree. All rules share one traversal. */
 
-import { addTo } from "../../base/maps.ts";
 import type { ParsedModule } from "./parsed-module.ts";
 import type { NodeOf, SyntaxNode } from "./syntax.ts";
 
@@ -16,7 +15,7 @@ export function applyRules(module: ParsedModule, rules: readonly Rule[]): void {
   const byType = new Map<string, ((node: SyntaxNode) => void)[]>();
   const visitors = rules.map((rule) => rule(module));
   for (const [type, visit] of visitors.flatMap((visitor) => Object.entries(visitor)))
-    addTo(byType, type, visit as (node: SyntaxNode) => void);
+    byType.getOrInsert(type, []).push(visit as (node: SyntaxNode) => void);
   for (const node of module.nodes) {
     const visits = byType.get(node.type);
     if (visits !== undefined) for (const visit of visits) visit(node);

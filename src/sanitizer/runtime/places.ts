@@ -2,7 +2,6 @@
 import { createRequire, isBuiltin } from "node:module";
 import { dirname } from "node:path";
 import { pathToFileURL } from "node:url";
-import { cached } from "../../base/maps.ts";
 import { specScope } from "../../base/spec-scope.ts";
 
 interface Place {
@@ -17,7 +16,7 @@ interface Place {
 const places = specScope.collection(new Map<string, Place>());
 
 export function placeOf(path: string): Place {
-  return cached(places, path, () => newPlace(path));
+  return places.getOrInsertComputed(path, () => newPlace(path));
 }
 
 function newPlace(filename: string): Place {

@@ -1,6 +1,5 @@
 /** The lists of renamings that the audit tries. Each list starts with the identity. One worker uses an instance. */
 
-import { cached } from "../../../base/maps.ts";
 import { avalanche } from "../../../engine/parts/words.ts";
 import type { ScalarsetMembers } from "../../../engine/symmetry/permutation.ts";
 import { allRenamingsOf, Renaming, swapsOf } from "../../../engine/symmetry/renamings.ts";
@@ -60,7 +59,7 @@ export class AuditRenamings {
   of(to: Int32Array): Renaming {
     const rank = this.#names.rank(to);
     if (this.#byRank.size === CACHED_MAX) this.#byRank.clear();
-    return cached(this.#byRank, rank, () => new Renaming(this.#model, this.#names, { rank, to }));
+    return this.#byRank.getOrInsertComputed(rank, () => new Renaming(this.#model, this.#names, { rank, to }));
   }
 
   /** Returns the renaming that sorts each set by the signatures of its ids. Tied ids keep their order. */
