@@ -1,26 +1,6 @@
-/** Returns the value that a Map or WeakMap has for `key`. If there is none, stores and returns the result of `make`. */
-export function cached<Key, Value extends object | string | number>(
-  cache: { get(key: Key): Value | undefined; set(key: Key, value: Value): unknown },
-  key: Key,
-  make: () => Value,
-): Value {
-  const known = cache.get(key);
-  if (known !== undefined) return known;
-  const made = make();
-  cache.set(key, made);
-  return made;
-}
-
-/** Appends `item` to the list that `groups` has for `key`. */
-export function addTo<Key, Item>(groups: Map<Key, Item[]>, key: Key, item: Item): void {
-  cached(groups, key, () => []).push(item);
-}
-
 /** Groups items with the same key, in the order of their first appearance. */
 export function groups<T>(items: readonly T[], keyOf: (item: T, at: number) => unknown): T[][] {
-  const found = new Map<unknown, T[]>();
-  for (const [at, item] of items.entries()) addTo(found, keyOf(item, at), item);
-  return [...found.values()];
+  return [...Map.groupBy(items, keyOf).values()];
 }
 
 /** Keeps the first item for each key. */

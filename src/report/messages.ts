@@ -6,7 +6,7 @@
  * copy appeared or disappeared. Among equal copies, the oldest leaves first.
  */
 
-import { cached, unmatched } from "../base/maps.ts";
+import { unmatched } from "../base/maps.ts";
 import type { Itf, TraceMessage, TraceStep } from "../engine/step/trace.ts";
 import {
   commonEnds,
@@ -288,7 +288,7 @@ class Copies {
   }
 
   #in({ network, owner }: Part): Mutable<MessageCopy>[] {
-    return cached(this.#flying, `${network} ${owner}`, () => []);
+    return this.#flying.getOrInsert(`${network} ${owner}`, []);
   }
 }
 

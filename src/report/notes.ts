@@ -4,7 +4,6 @@
  */
 
 import { commaList } from "../base/comma-list.ts";
-import { addTo } from "../base/maps.ts";
 import { listed, plural } from "../base/text/layout.ts";
 import type { Note } from "../search/result.ts";
 
@@ -81,7 +80,7 @@ export function noteFields(all: readonly Note[], policy: NotePolicy): NoteFields
   const hidden = new Map<string, Note[]>();
   for (const note of doubts.filter((one) => !policy.settled?.includes(idOfNote(one)))) {
     const entry = entriesFor(note).find((one) => reasons.has(one));
-    if (entry !== undefined) addTo(hidden, entry, note);
+    if (entry !== undefined) hidden.getOrInsert(entry, []).push(note);
     else notes.push({ id: idOfNote(note), ...note, fails: policy.kinds?.[note.kind] ?? policy.isStrict });
   }
   const hiddenNotes = [...hidden].map(([by, accepted]) => hiddenBy(by, reasons.get(by)!, accepted));

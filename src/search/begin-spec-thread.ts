@@ -1,6 +1,5 @@
 /** Sets up a thread that evaluates a spec's functions. */
 
-import { cached } from "../base/maps.ts";
 import { type FunctionKind, inWords, watchCalls } from "../engine/evaluation/call-frame.ts";
 import { evaluationBegins, evaluationEnds, watchOuterChanges } from "../sanitizer/outer-changes.ts";
 import { refuseMisuse } from "../sanitizer/patches/collections.ts";
@@ -39,6 +38,6 @@ const wordsByKind = specScope.collection(new Map<FunctionKind, Map<string, strin
 
 /** Caches `inWords`, because a new string would be hashed again on each call. */
 function knownWords(kind: FunctionKind, name: string): string {
-  const known = cached(wordsByKind, kind, () => new Map());
-  return cached(known, name, () => inWords(kind, name));
+  const known = wordsByKind.getOrInsertComputed(kind, () => new Map());
+  return known.getOrInsertComputed(name, () => inWords(kind, name));
 }

@@ -6,7 +6,6 @@
  * for a driver process (odd during a wait), and the name in UTF-8.
  */
 
-import { cached } from "../base/maps.ts";
 import { specScope } from "../base/spec-scope.ts";
 import type { Spec } from "../spec/define-spec.ts";
 
@@ -36,7 +35,7 @@ export function publishCalls(memory: SharedArrayBuffer, thread: number): void {
 export function callBegins(name: string): void {
   if (slot.value === null) return;
   const encode = (): Uint8Array => new TextEncoder().encode(name).subarray(0, SLOT_BYTES - NAME_BYTE);
-  const encoded = cached(encodedNames, name, encode);
+  const encoded = encodedNames.getOrInsertComputed(name, encode);
   slot.value.name.set(encoded);
   slot.value.words[LENGTH] = encoded.length;
   slot.value.words[WAITS] = 0;

@@ -3,7 +3,6 @@
  * pattern also matches inside strings and comments. In a bundle, a function has the edits of the lint rules.
  */
 import { type AnyNode, type Options, Parser } from "acorn";
-import { cached } from "../base/maps.ts";
 import { specScope } from "../base/spec-scope.ts";
 import { unwrapped } from "./notes.ts";
 
@@ -43,7 +42,7 @@ export function askingTree<Answer>(ask: (tree: FunctionNode | null) => Answer): 
   const answers = specScope.collection(new Map<string, { readonly answer: Answer }>());
   return (run) => {
     const text = sourceOfFunction(run);
-    return cached(answers, text, () => ({ answer: ask(parseFunction(text)) })).answer;
+    return answers.getOrInsertComputed(text, () => ({ answer: ask(parseFunction(text)) })).answer;
   };
 }
 

@@ -3,7 +3,7 @@
  * the translator may rewrite it, and each phrase must occur in the translation. White space, parentheses, primes and
  * `[self]` are ignored.
  */
-import { cached, firstByKey } from "../base/maps.ts";
+import { firstByKey } from "../base/maps.ts";
 
 const TOKEN = /"(?:\\.|[^"\n])*"|\[\s*self\s*\]|:=|\|\||[<>=/]=|\|->|<<|>>|\\\/|\/\\|\\[a-zA-Z]+|\w+|\S/g;
 const SYNONYMS: ReadonlyMap<string, string> = new Map([
@@ -24,7 +24,7 @@ const stemOf = (token: string): string => token.split("_", 1)[0];
 export function missingPhrase(algorithm: string, translation: string): string | null {
   const known = tokensOf(translation).filter((token) => !IGNORED.has(token));
   const starts = new Map<string, number[]>();
-  for (const [at, token] of known.entries()) cached(starts, stemOf(token), () => []).push(at);
+  for (const [at, token] of known.entries()) starts.getOrInsert(stemOf(token), []).push(at);
   // The translator leaves out the labels and `while TRUE` if it needs no pc.
   const phrases = phrasesOf(withMacrosExpanded(tokensOf(algorithm)), known.includes("pc"));
   const missing = firstByKey(phrases, (phrase) => phrase.join(" ")).find(

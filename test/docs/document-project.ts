@@ -6,7 +6,6 @@ import { spawnSync } from "node:child_process";
 import { copyFileSync, existsSync, mkdirSync, readFileSync, renameSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { cached } from "../../src/base/maps.ts";
 import type { CheckReport } from "../../src/report/formats/json.ts";
 import { cleanEnvironment, dscheck, type Ran, ROOT, Scratch } from "../cli/binary.ts";
 import { COMPILER } from "../support/compiler.ts";
@@ -59,7 +58,7 @@ const samplesInRoot = new Map<string, Ran>();
 /** Runs a command of the manual in the repository's root. Tests that need the same command share one run. */
 export function sampleInRoot(words: readonly string[], sampling: Sampling = {}): Ran {
   const key = JSON.stringify([words, sampling.hasSizes === true]);
-  return cached(samplesInRoot, key, () => runSample(words, ROOT, sampling));
+  return samplesInRoot.getOrInsertComputed(key, () => runSample(words, ROOT, sampling));
 }
 
 export class DocumentProject {

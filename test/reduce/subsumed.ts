@@ -1,7 +1,6 @@
 /** A reduced search omits a state if it has the same state with larger budgets. This file tests that it omits no other. */
 import { isDeepStrictEqual } from "node:util";
 import { expect } from "vitest";
-import { cached } from "../../src/base/maps.ts";
 import type { BoxSearch } from "../../src/reduce/sets/box-search.ts";
 import { BudgetSubsumption } from "../../src/reduce/sets/dominance/budgets.ts";
 import type { Explored } from "../support/engine.ts";
@@ -57,7 +56,7 @@ export function frontierOf(search: BoxSearch, blank: (state: Int32Array) => void
     for (const { ordinal, firstSlot, limit } of budgets) state[firstSlot] = parts.intern(ordinal, limit);
     blank(state);
     const key = space.canonicalizer.representative(state, memory.arena).join();
-    cached(groups, key, () => new Map()).set(amounts.join(), amounts);
+    groups.getOrInsertComputed(key, () => new Map()).set(amounts.join(), amounts);
   });
   return [...groups.values()]
     .map((group) =>

@@ -2,7 +2,6 @@
 import { readFileSync } from "node:fs";
 import { Ajv, type ErrorObject, type SchemaObject } from "ajv";
 import { afterAll, expect, test } from "vitest";
-import { cached } from "../../src/base/maps.ts";
 import { dscheck, Scratch } from "../cli/binary.ts";
 import { SCHEMAS, type SchemaName, schemaFile } from "./schemas.ts";
 
@@ -42,7 +41,7 @@ function closedSchema(name: SchemaName): SchemaObject {
 }
 
 function errorsIn(name: SchemaName, document: unknown): ErrorObject[] {
-  const validate = ajv.compile(cached(closedSchemas, name, () => closedSchema(name)));
+  const validate = ajv.compile(closedSchemas.getOrInsertComputed(name, () => closedSchema(name)));
   return validate(document) ? [] : validate.errors!;
 }
 

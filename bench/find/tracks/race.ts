@@ -3,7 +3,6 @@
  * The course of a track depends on no other track. So each runs only once, however many races it is part of.
  */
 import type { Spec } from "dscheck";
-import { cached } from "../../../src/base/maps.ts";
 import type { ParameterAssignment } from "../../../src/search/bounds/declare.ts";
 import { planFor } from "../../../src/search/plan/plan.ts";
 import type { WalkBatch } from "../../../src/walks/batch.ts";
@@ -96,13 +95,16 @@ export class Races {
   }
 
   #entrants(seed: number): Entrant[] {
-    return cached(this.#entrantsBySeed, seed, () => {
+    return this.#entrantsBySeed.getOrInsertComputed(seed, () => {
       const batch = { seed, varies: this.#varies, choice: "cluster", known: [] } as unknown as WalkBatch;
       const tracks = new Tracks(this.#setup, batch, { workMax: Infinity, round: 0 } as FinderOrder);
       return tracks.shares.map(({ name, sized, rules, weight }, index) => {
         // Only walks depend on the seed.
         const key = JSON.stringify(rules === null ? [seed, index] : [sized.parameters, rules]);
-        const runner = cached(this.#runners, key, () => new Runner(tracks.create(index, () => false)));
+        const runner = this.#runners.getOrInsertComputed(
+          key,
+          () => new Runner(tracks.create(index, () => false)),
+        );
         return { row: name, sliceWork: SLICE.work * weight, runner };
       });
     });

@@ -10,7 +10,6 @@
  */
 
 import { BreadthFirstQueue } from "../../base/breadth-first.ts";
-import { cached } from "../../base/maps.ts";
 import type { Parts, Stepper, Successor } from "../../engine/step/stepper.ts";
 import { MemoizedSteps, type NumberedSuccessor, type Numbers } from "./memoized-steps.ts";
 
@@ -167,6 +166,6 @@ class Labels {
   readonly #ids = new Map<string, number>([["", HIDDEN]]);
 
   idOf(text: string): number {
-    return cached(this.#ids, text, () => this.texts.push(text) - 1);
+    return this.#ids.getOrInsertComputed(text, () => this.texts.push(text) - 1);
   }
 }

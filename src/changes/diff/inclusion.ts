@@ -16,7 +16,6 @@
  * from a pair (a, S) if a or a member of S is unexpanded. A difference that is found is then still real, but may not be
  * a shortest one. If none is found, the result is "undecided".
  */
-import { addTo, cached } from "../../base/maps.ts";
 import { BEFORE, HIDDEN, type TransitionSystem } from "./behaviours.ts";
 
 export interface InclusionCounterexample {
@@ -126,7 +125,10 @@ function antichains(sets: StateSets): (state: number, set: number) => boolean {
   /** For each state: all sets that it was paired with, and those among them that were explored. */
   const byState = new Map<number, { readonly seen: Set<number>; readonly least: number[] }>();
   return (state, set) => {
-    const { seen, least } = cached(byState, state, () => ({ seen: new Set<number>(), least: [] }));
+    const { seen, least } = byState.getOrInsertComputed(state, () => ({
+      seen: new Set<number>(),
+      least: [],
+    }));
     if (seen.has(set)) return false;
     seen.add(set);
     const from = Math.max(0, least.length - LOOKED_AT_MAX);
@@ -173,7 +175,7 @@ class StateSets {
 
   /** Returns the set that an observed step leads to, or EMPTY if no member can take the step. */
   after(set: number, label: number): number {
-    return cached(this.#after[set], label, () => {
+    return this.#after[set].getOrInsertComputed(label, () => {
       const targets = this.#targetsOf(set).get(label);
       return targets === undefined ? EMPTY : this.#closed(targets);
     });
@@ -203,7 +205,7 @@ class StateSets {
     const { firstStep, label, target } = this.#system;
     for (const state of this.#members[set])
       for (let step = firstStep[state]; step < firstStep[state + 1]; step++)
-        if (label[step] !== HIDDEN) addTo(targets, label[step], target[step]);
+        if (label[step] !== HIDDEN) targets.getOrInsert(label[step], []).push(target[step]);
     this.#targets[set] = targets;
     return targets;
   }
@@ -237,7 +239,7 @@ class StateSets {
     this.#members.push(members);
     this.#isOpen.push(members[members.length - 1] >= this.#system.expandedCount);
     this.#after.push(new Map());
-    addTo(this.#byHash, hash, set);
+    this.#byHash.getOrInsert(hash, []).push(set);
     this.#memberCount += members.length;
     return set;
   }

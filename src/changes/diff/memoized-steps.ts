@@ -5,7 +5,6 @@
  * some 100,000 states. Single-threaded.
  */
 
-import { cached } from "../../base/maps.ts";
 import type { ActionOutcome } from "../../engine/evaluation/error-places.ts";
 import { evaluateAction } from "../../engine/evaluation/evaluate-spec.ts";
 import { type Instance, messagesFor } from "../../engine/evaluation/instances.ts";
@@ -142,7 +141,7 @@ export class MemoizedSteps {
     const all: TraceMessage[] = [];
     for (const link of this.#stepper.ignoringLinks) {
       const key = `${link.network.ordinal} ${link.by.ordinal} ${numbers[link.slot]} ${numbers[link.receiver]}`;
-      const known = cached(this.#withoutIgnored, key, () => {
+      const known = this.#withoutIgnored.getOrInsertComputed(key, () => {
         const dropped = droppedFrom(link, (slot) => this.#values[numbers[slot]]);
         return {
           number: dropped === null ? numbers[link.slot] : this.#numberOf(dropped.left),
@@ -157,8 +156,8 @@ export class MemoizedSteps {
 
   /** Applies an operation to the value `number`. Returns the new value's number, or NOT_POSSIBLE. */
   #applyOne(operation: Operation, number: number): number {
-    const known = cached(this.#applied, operation, () => new Map());
-    return cached(known, number, () => {
+    const known = this.#applied.getOrInsertComputed(operation, () => new Map());
+    return known.getOrInsertComputed(number, () => {
       const part = this.#stepper.applied(this.#values[number], operation);
       return part instanceof Disabled ? NOT_POSSIBLE : this.#numberOf(part);
     });
@@ -168,6 +167,9 @@ export class MemoizedSteps {
     const encoded = this.#stepper.codec.encode(part);
     const key = Buffer.from(encoded).toString("latin1");
     // Store a decoded copy. Equal values can iterate in different orders, but a decoded value has a canonical order.
-    return cached(this.#numbers, key, () => this.#values.push(this.#stepper.codec.decode(encoded)) - 1);
+    return this.#numbers.getOrInsertComputed(
+      key,
+      () => this.#values.push(this.#stepper.codec.decode(encoded)) - 1,
+    );
   }
 }

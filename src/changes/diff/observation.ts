@@ -3,7 +3,6 @@
  * it. A step with an empty label is hidden. The order of a record's fields does not affect the label.
  */
 
-import { cached } from "../../base/maps.ts";
 import { toItf } from "../../engine/itf.ts";
 import type { Parts, Successor } from "../../engine/step/stepper.ts";
 import type { Itf, TraceMessage } from "../../engine/step/trace.ts";
@@ -124,7 +123,7 @@ function observedVariable(variable: StateVariable, path: readonly string[]) {
   function textAt(parts: Parts, at: number): string {
     const part = parts[variable.firstSlot + at];
     if (typeof part !== "object" || part === null) return textOf(part);
-    return cached(texts, part, () => textOf(part));
+    return texts.getOrInsertComputed(part, () => textOf(part));
   }
 
   function textOf(part: unknown): string {

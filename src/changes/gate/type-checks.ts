@@ -1,6 +1,5 @@
 /** The type checks of `dscheck ci`. They also run for cached results, because a cache key does not cover all types. */
 
-import { cached } from "../../base/maps.ts";
 import { checkTypes } from "../../check/types/check-types.ts";
 import { typeRequest } from "../../check/types/type-request.ts";
 import type { TypeCheck, TypesMode } from "../../report/type-check.ts";
@@ -30,6 +29,9 @@ export function ciTypes({ flag, config }: Modes, signal: AbortSignal): CheckType
     const request = typeRequest(path, options, flag ?? types ?? config);
     if (request === null) return undefined;
     const compile = async (): Promise<TypeCheck> => (await checkTypes(request, signal)).types;
-    return { ...(await cached(known, JSON.stringify(request.roots), compile)), mode: request.mode };
+    return {
+      ...(await known.getOrInsertComputed(JSON.stringify(request.roots), compile)),
+      mode: request.mode,
+    };
   };
 }

@@ -4,7 +4,6 @@
  * The switch is a global, so a thread has one instance, and must be retired.
  */
 
-import { cached } from "../../base/maps.ts";
 import { type FunctionKind, watchCalls } from "../../engine/evaluation/call-frame.ts";
 import { callBegins, callEnds } from "../../search/spec-calls.ts";
 import { toleratesMistakes } from "../../spec/values/mistakes.ts";
@@ -60,7 +59,7 @@ export class MutantSwitches {
     this.hasMutantRun ||= isRule && mutant === this.#active.inRules;
     // An `m.ignore` function must agree with the mutated actions.
     if (isRule || caller.kind === "ignore") return mutant === this.#active.inRules;
-    cached(this.executedBy, caller.name, () => new Set<number>()).add(mutant);
+    this.executedBy.getOrInsertComputed(caller.name, () => new Set<number>()).add(mutant);
     return mutant === this.#active.inProperties;
   }
 }

@@ -1,6 +1,5 @@
 /** Adds to a text report the parameters that keep a shortcut off, or a goal of a simulation out of reach. */
 
-import { cached } from "../../base/maps.ts";
 import { listed } from "../../base/text/layout.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import { type Advice, isLeftOut, type Need, type RunInfo } from "../../report/run-info.ts";
@@ -29,7 +28,9 @@ export class NeedsAdvice {
   /** A large search asks while it runs, so that the answer is known after an interrupt too. */
   readonly ofShortcuts = (run: RunInfo): Promise<Need[] | null> => {
     const key = JSON.stringify(run.parameters);
-    return cached(this.#ofShortcuts, key, () => this.#find(run, "needsOfShortcuts", run.shortcutsOff ?? []));
+    return this.#ofShortcuts.getOrInsertComputed(key, () =>
+      this.#find(run, "needsOfShortcuts", run.shortcutsOff ?? []),
+    );
   };
 
   /** Ends the threads. Call it before the bundle is deleted. */

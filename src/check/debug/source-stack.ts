@@ -1,7 +1,6 @@
 /** Maps the stack of a throw from the bundle to the spec's source files. */
 import { readFileSync } from "node:fs";
 import { orElse } from "../../base/errors.ts";
-import { cached } from "../../base/maps.ts";
 import { displayPath } from "../../base/os/paths.ts";
 import type { StackFrame } from "../../engine/step/trace.ts";
 import type { Bundle } from "../load/bundle.ts";
@@ -14,7 +13,9 @@ export function stackInSource(stack: readonly StackFrame[], bundle: Bundle): Sta
     const { file, line, column } = bundle.locate(frame);
     if (file === frame.file) return [];
     // The user may have removed the file during the search.
-    const lines = cached(linesByFile, file, () => orElse(() => readFileSync(file, "utf8").split("\n"), []));
+    const lines = linesByFile.getOrInsertComputed(file, () =>
+      orElse(() => readFileSync(file, "utf8").split("\n"), []),
+    );
     return { file: displayPath(file), line, column, text: lines[line - 1]?.trim() ?? "" };
   });
 }

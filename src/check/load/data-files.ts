@@ -15,7 +15,6 @@ import { constants, existsSync, readFileSync } from "node:fs";
 import { dirname, relative, resolve } from "node:path";
 import { makeDirectory, writeForSpec } from "../../base/files/outputs.ts";
 import { appendScratch, writeScratch } from "../../base/files/scratch.ts";
-import { cached } from "../../base/maps.ts";
 import { slashed } from "../../base/os/paths.ts";
 import { specScope } from "../../base/spec-scope.ts";
 import { decoded } from "../../base/text/decoded.ts";
@@ -123,7 +122,7 @@ const opened = specScope.collection(new Map<string, FilesOfBundle>());
 
 /** Returns the same object for a spec's module and for its second copy. */
 export function filesOfBundle(bundleFile: string, spec: string): FilesOfBundle {
-  return cached(opened, bundleFile, () => new FilesOfBundle(bundleFile, spec));
+  return opened.getOrInsertComputed(bundleFile, () => new FilesOfBundle(bundleFile, spec));
 }
 
 /** One thread's access to the data files of a bundle. */

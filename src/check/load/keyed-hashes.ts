@@ -6,7 +6,6 @@
  * milliseconds. That protects a password, but only delays the search for a value with few possibilities, such as a PIN.
  */
 import { createHash, randomBytes, scryptSync } from "node:crypto";
-import { cached } from "../../base/maps.ts";
 import { pathOfRead } from "./data-files.ts";
 
 type Hashes = readonly (readonly [name: string, hash: string])[];
@@ -31,7 +30,7 @@ export function keyedHashes(hashes: Hashes, key = KEY_OF_PROCESS): Hashes {
 
 export function keyedHash(name: string, hash: string, key = KEY_OF_PROCESS): string {
   if (hash === "" || hash === UNSET || KEYED.test(hash)) return hash;
-  const digest = cached(computed, `${key} ${hash} ${name}`, () =>
+  const digest = computed.getOrInsertComputed(`${key} ${hash} ${name}`, () =>
     scryptSync(hash, `${key} ${name}`, 32).toString("hex"),
   );
   return `scrypt:${key}:${digest}`;

@@ -11,7 +11,6 @@
 import { readFileSync } from "node:fs";
 import type { Message, Plugin } from "esbuild";
 import { orElse } from "../../base/errors.ts";
-import { cached } from "../../base/maps.ts";
 import { pathOfInput } from "./metafile.ts";
 import { filesIn, packageFolderOf } from "./package-folders.ts";
 
@@ -24,7 +23,7 @@ export function leftToNode(refused: ReadonlySet<string> = new Set()): Plugin {
   const listings = new Map<string, string[]>();
   const isInNativePackage = (file: string): boolean => {
     const folder = packageFolderOf(file);
-    return folder !== null && cached(listings, folder, () => filesIn(folder)).some(isAddon);
+    return folder !== null && listings.getOrInsertComputed(folder, () => filesIn(folder)).some(isAddon);
   };
   const isLeft = (file: string): boolean => {
     if (isAddon(file) || refused.has(file)) return true;

@@ -8,7 +8,6 @@
  * when it is found, but no combination is checked only for assertions.
  */
 
-import { addTo } from "../../base/maps.ts";
 import { isOfAction } from "../../engine/step/trace.ts";
 import type { CheckReport } from "../../report/formats/json.ts";
 import type { PropertyResult } from "../../search/result.ts";
@@ -91,7 +90,7 @@ export async function minimalFaults(
     for (const claim of report.assumed ?? []) assumed.add(claim);
     for (const { kind, property, steps } of report.violations) {
       const name = isOfAction({ kind }) && declared.includes(property) ? `action ${property}` : property;
-      if (!isBroken(name)) addTo(breaking, name, { faults: budgets, steps });
+      if (!isBroken(name)) breaking.getOrInsert(name, []).push({ faults: budgets, steps });
     }
     const isOpen = report.properties.some(
       ({ kind, verdict }) => kind !== "reachable" && verdict === "undecided",

@@ -4,7 +4,6 @@
  */
 
 import { EXIT, UserError, writeInternalError } from "../../base/errors.ts";
-import { cached } from "../../base/maps.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SizeRow } from "../../report/sizes.ts";
 import { freeReserved } from "../../search/memory/reserved.ts";
@@ -134,7 +133,7 @@ export class RowRunner {
   /** Returns null after an interrupt or the time limit, or if the spec does not return for other parameters. */
   profileOf({ run, options }: SizedCheck): Promise<Profile | null> {
     const { path, hooks } = this.#setting;
-    return cached(this.#profiles, JSON.stringify(run.parameters), async () => {
+    return this.#profiles.getOrInsertComputed(JSON.stringify(run.parameters), async () => {
       const trials = new Trials({ path, bundling: this.#spec.bundling, options, run }, hooks.signal);
       const secondsMax = Math.max(SECONDS_MIN, Math.min(PROFILE_SECONDS_MAX, this.secondsLeft));
       return answerOr(await trials.ask("profile", null, secondsMax), null);
@@ -143,7 +142,7 @@ export class RowRunner {
 
   /** Returns the result of a row with the source lines and causes of its failures. */
   explain({ run, result, last, progress }: SearchedRow): Promise<SearchResult> {
-    return cached(this.#explained, result, async () =>
+    return this.#explained.getOrInsertComputed(result, async () =>
       explainResult(run, { ...last, found: result }, await this.#spec.bundling, progress),
     );
   }

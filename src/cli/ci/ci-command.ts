@@ -1,7 +1,6 @@
 /** `dscheck ci`: runs the checks of a configuration as a gate for changes. */
 
 import { EXIT, UserError, wrongOption } from "../../base/errors.ts";
-import { cached } from "../../base/maps.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../base/os/interrupt.ts";
 import { displayPath, realPath } from "../../base/os/paths.ts";
 import { hang, plural } from "../../base/text/layout.ts";
@@ -116,7 +115,7 @@ async function ci(given: CommandArguments, json: boolean): Promise<number> {
     resources: resources(given),
     secondsMax: search.secondsMax,
     signal: interrupted,
-    onProgress: (check, now) => cached(progress, check.index, () => newProgress(check)).show(now),
+    onProgress: (check, now) => progress.getOrInsertComputed(check.index, () => newProgress(check)).show(now),
     onRow: (row) => {
       for (const line of progress.values()) line.clear();
       // The terminal has echoed "^C", which would shift the row.

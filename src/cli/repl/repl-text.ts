@@ -1,6 +1,5 @@
 /** Formats the answers of an exploration session for `dscheck repl`. */
 
-import { addTo } from "../../base/maps.ts";
 import { columns, hang, hangProse, plural } from "../../base/text/layout.ts";
 import { logLine } from "../../base/text/printable.ts";
 import { type Itf, meaningOf, type TraceMessage, type ViolationKind } from "../../engine/step/trace.ts";
@@ -187,7 +186,7 @@ function sentTo(messages: readonly TraceMessage[]): Map<string, string[]> {
   const byType = new Map<string, string[]>();
   for (const one of messages) {
     const [type = ""] = messageText(one).split(" ", 1);
-    addTo(byType, type.startsWith("{") ? "a message" : type, format(one.to));
+    byType.getOrInsert(type.startsWith("{") ? "a message" : type, []).push(format(one.to));
   }
   return byType;
 }

@@ -4,7 +4,6 @@
  * same spec and options share one run, but each is compared with its own recorded result.
  */
 
-import { addTo } from "../../base/maps.ts";
 import { inSpecs } from "../../base/os/packaged.ts";
 import { displayPath } from "../../base/os/paths.ts";
 import { shellCommand } from "../../base/os/shell.ts";
@@ -59,7 +58,8 @@ export async function runSuite(rows: readonly RecordedCheck[], options: SuiteOpt
 /** Groups the indexes of rows with the same spec and options. Many published bugs share one check of the fixed spec. */
 export function sameChecks(rows: readonly RecordedCheck[]): number[][] {
   const groups = new Map<string, number[]>();
-  for (const [at, row] of rows.entries()) addTo(groups, JSON.stringify([row.spec, optionsOf(row)]), at);
+  for (const [at, row] of rows.entries())
+    groups.getOrInsert(JSON.stringify([row.spec, optionsOf(row)]), []).push(at);
   return [...groups.values()];
 }
 

@@ -6,7 +6,6 @@
  * of their encoding, outcomes as the action returns them.
  */
 
-import { cached } from "../../base/maps.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { SpecError } from "../../spec/errors.ts";
 import type { FaultKind } from "../../spec/faults/kinds.ts";
@@ -305,7 +304,7 @@ export class Stepper {
     for (const property of this.model.properties) {
       if (property.kind !== kind || (action !== null && property.except.includes(action))) continue;
       if (!isAsked(property) || property.isInitial === true) continue;
-      for (const bound of cached(this.#bound, property, () => productOf(property.bindings))) {
+      for (const bound of this.#bound.getOrInsertComputed(property, () => productOf(property.bindings))) {
         const answer = ask(
           { kind, of: property },
           withStep(property, bound, label),

@@ -1,6 +1,5 @@
 /** Applies permutations of scalarset members to the slots of a state, and to instances of actions and checks. */
 import { Set as ImmutableSet, List } from "immutable";
-import { addTo } from "../../base/maps.ts";
 import { ValueError } from "../../spec/errors.ts";
 import type { ActionDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
@@ -143,7 +142,7 @@ export function renamedInstancesByAction(
   parts: PartStore,
 ): RenamedInstances<ActionInstance>[] {
   const byAction = new Map<ActionDefinition, ActionInstance[]>();
-  for (const instance of instances) addTo(byAction, instance.action, instance);
+  for (const instance of instances) byAction.getOrInsert(instance.action, []).push(instance);
   return actions.map(
     (action) => new RenamedInstances(`action ${action.name}`, byAction.get(action) ?? [], parts),
   );

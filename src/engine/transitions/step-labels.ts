@@ -3,7 +3,6 @@
  * searches without the option `sees` pay nothing for it. Each worker has its own StepLabels.
  */
 
-import { cached } from "../../base/maps.ts";
 import { IMPURITY, impure, RuleError } from "../../spec/errors.ts";
 import type { Instance } from "../evaluation/instances.ts";
 import type { StepLabel } from "../evaluation/step-label.ts";
@@ -38,7 +37,7 @@ export class StepLabels {
       this.#steps.clear();
     }
     try {
-      const all = cached(this.#steps, action, () => this.#stepsOf(action));
+      const all = this.#steps.getOrInsertComputed(action, () => this.#stepsOf(action));
       const steps = all.filter((step) => equalWords(step.to, 0, to, to.length));
       if (steps.length > 0) return steps.flatMap(({ label }) => label ?? []);
       const { name } = model.actions[action];
@@ -52,7 +51,7 @@ export class StepLabels {
 
   #stepsOf(action: number): LabelledStep[] {
     const { instances, replay } = this.#transitions;
-    const own = cached(this.#instancesByAction, action, () =>
+    const own = this.#instancesByAction.getOrInsertComputed(action, () =>
       instances.filter((instance) => instance.action.ordinal === action),
     );
     const found: LabelledStep[] = [];

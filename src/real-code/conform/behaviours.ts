@@ -1,6 +1,5 @@
 /** Behaviours of a spec that explain a prefix of a log, and sets that keep one behaviour for each state. */
 
-import { cached } from "../../base/maps.ts";
 import type { Codec } from "../../engine/parts/codec.ts";
 import type { Parts } from "../../engine/step/stepper.ts";
 import type { ClaimingLine } from "./claims.ts";
@@ -93,7 +92,7 @@ export class BehaviourSet {
     let hash = 0;
     for (const position of positions) hash = mixed(hash, position);
     for (const slot of this.#slots) hash = mixed(hash, hashOf(parts[slot]));
-    return cached(this.#buckets, hash, () => []);
+    return this.#buckets.getOrInsert(hash, []);
   }
 
   #areOne(one: Behaviour, other: Behaviour): boolean {

@@ -1,7 +1,6 @@
 /** Compares values as the codec does, but avoids encoding the substructures that both values share. */
 
 import { hash, isCollection, isList, isRecord } from "immutable";
-import { cached } from "../../base/maps.ts";
 import { type Codec, compareBytes } from "../../engine/parts/codec.ts";
 import { recordTypeOf } from "../../spec/values/record-types.ts";
 
@@ -22,5 +21,5 @@ const hashes = new WeakMap<object, number>();
 /** Returns a hash that is consistent with `isSame`. */
 export function hashOf(value: unknown): number {
   if (typeof value !== "object" || value === null) return hash(value);
-  return cached(hashes, value, () => hash(value));
+  return hashes.getOrInsertComputed(value, () => hash(value));
 }

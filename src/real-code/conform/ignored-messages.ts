@@ -4,7 +4,6 @@
  * properties see it. Any other read of the network omits it, and its presence never makes an operation impossible.
  */
 
-import { addTo } from "../../base/maps.ts";
 import { ignores } from "../../engine/evaluation/evaluate-spec.ts";
 import type { PartAt } from "../../engine/evaluation/observe.ts";
 import { droppedFrom, type IgnoringLink, ignoringLinks } from "../../engine/ignore/ignored.ts";
@@ -17,7 +16,7 @@ export class IgnorableMessages {
   readonly #links = new Map<number, IgnoringLink[]>();
 
   constructor(model: Model) {
-    for (const link of ignoringLinks(model)) addTo(this.#links, link.slot, link);
+    for (const link of ignoringLinks(model)) this.#links.getOrInsert(link.slot, []).push(link);
     for (const { network } of model.ignores) network.ignoring!.isApplied = false;
   }
 

@@ -21,7 +21,6 @@
  */
 
 import { is } from "immutable";
-import { addTo } from "../../base/maps.ts";
 import { type Instance, messagesFor } from "../../engine/evaluation/instances.ts";
 import type { Parts } from "../../engine/step/stepper.ts";
 import type { Operation } from "../../spec/state/made.ts";
@@ -119,7 +118,7 @@ export class Independence implements SlotWatcher {
   operates(operation: Operation, isDelivery: boolean): void {
     const { slot, code, operand } = operation;
     this.#note(slot, accessOf(operation, isDelivery));
-    if (SENDING.has(code)) addTo(this.#sent, slot, operand);
+    if (SENDING.has(code)) this.#sent.getOrInsert(slot, []).push(operand);
   }
 
   #note(slot: number, access: Access): void {

@@ -8,7 +8,6 @@
 
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { cached } from "../../base/maps.ts";
 import { specScope } from "../../base/spec-scope.ts";
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
 import { DRIVER_STEPS } from "../../search/checkpoint/file-names.ts";
@@ -59,7 +58,7 @@ function connect(
   if (factsAt({ file }) === null)
     throw new SpecError("a driver process needs a spec that dscheck has loaded itself");
   const directory = place === "current" ? process.cwd() : dirname(readFileSync(`${file}.entry`, "utf8"));
-  return cached(processes, `${file} ${driver}`, () =>
+  return processes.getOrInsertComputed(`${file} ${driver}`, () =>
     startDriver(driver, directory, dirname(file), answerSeconds),
   );
 }

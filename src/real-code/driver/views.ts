@@ -1,6 +1,5 @@
 /** Makes a node's view from its value in the state, so that `===` treats a view like the value of a variable. */
 
-import { cached } from "../../base/maps.ts";
 import { currentAttempt } from "../../engine/identity/comparisons.ts";
 import { type Copies, copyOf } from "../../engine/identity/copies.ts";
 import type { Id } from "../../spec/values/ids.ts";
@@ -25,7 +24,7 @@ export function nodeValue(view: object, id: string): NodeValue {
 
 /** The cache hides no read from the engine, because each evaluation gets proxies of its own. */
 export function visibleFieldsOf(stored: NodeValue): object {
-  return Reflect.get(stored, VIEW) ?? cached(visible, stored, () => withoutHidden(stored));
+  return Reflect.get(stored, VIEW) ?? visible.getOrInsertComputed(stored, () => withoutHidden(stored));
 }
 
 function withoutHidden(stored: NodeValue): object {
@@ -38,7 +37,10 @@ export function viewOf(node: Id, stored: NodeValue): object {
   // Identity matters only on copies (engine/identity/comparisons.ts).
   const copies = currentAttempt()?.copies ?? null;
   if (copies === null) return visibleFieldsOf(stored);
-  const byNode = cached(seenViews, copies, () => new Map<Id, Map<NodeValue, object>>());
-  const views = cached(byNode, node, () => new Map<NodeValue, object>());
-  return cached(views, stored, () => copyOf(visibleFieldsOf(stored), [...views.values()].at(-1)) as object);
+  const byNode = seenViews.getOrInsertComputed(copies, () => new Map<Id, Map<NodeValue, object>>());
+  const views = byNode.getOrInsertComputed(node, () => new Map<NodeValue, object>());
+  return views.getOrInsertComputed(
+    stored,
+    () => copyOf(visibleFieldsOf(stored), [...views.values()].at(-1)) as object,
+  );
 }

@@ -1,6 +1,5 @@
 /** Follows one behaviour through many rounds, to find a field or a history that grows with them. */
 import { isCollection } from "immutable";
-import { cached } from "../../base/maps.ts";
 import type { Successor } from "../../engine/step/stepper.ts";
 import type { ActionDefinition, RoundsDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
@@ -53,7 +52,7 @@ export function findGrowingValue(model: Model, definition: RoundsDefinition): Gr
       const { name, kind } = kept;
       const { rounds, size } = measure(kept, definition.renumber!.fields, initial);
       if (rounds.size > CLOSED_MAX) return { name, kind, action, hasTooManyRounds: true };
-      const peak = cached(peaks, name, () => ({ size: 0, grewIn: new Set<number>() }));
+      const peak = peaks.getOrInsertComputed(name, () => ({ size: 0, grewIn: new Set<number>() }));
       if (size <= peak.size) continue;
       peak.size = size;
       peak.grewIn.add(round);

@@ -5,7 +5,6 @@
  * A search with rounds ends at the first such property (readers.ts). The search that replaces it finds all of them.
  */
 
-import { cached } from "../../base/maps.ts";
 import type { Engine } from "../../engine/engine.ts";
 import { attempted } from "../../engine/evaluation/attempted.ts";
 import { ask } from "../../engine/evaluation/evaluate-spec.ts";
@@ -48,7 +47,7 @@ export class PropertyReads {
       if (variable.network !== null) return void this.broken.set(name, `${name} reads the network`);
       if (this.#engine.model.outages?.hides(variable))
         return void this.broken.set(name, `${name} reads ${variable.name}`);
-      if (check.kind === "step" && (!isRecord || cached(this.#slots, instance, () => slot) !== slot))
+      if (check.kind === "step" && (!isRecord || this.#slots.getOrInsert(instance, slot) !== slot))
         return void this.broken.set(name, `step property ${name} reads more than the variable of one node`);
       if (isRecord) fields = unionOf(fields, maskOf(position));
     }

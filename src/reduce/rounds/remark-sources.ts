@@ -2,7 +2,6 @@
  * Decides the remarks that actions have made only on records that may be forgotten ones (remarks.ts). After the search,
  * it calls these actions on real records. It cannot use memoized evaluations, because they repeat no note.
  */
-import { cached } from "../../base/maps.ts";
 import type { BoxSpace } from "../sets/box-space.ts";
 import type { RoundFunctions } from "./clock.ts";
 import type { RemarkKey, RemarkSource, Remarks } from "./remarks.ts";
@@ -47,7 +46,9 @@ export class RemarkSources {
   #isReal(remark: RemarkKey, source: RemarkSource): boolean {
     const makes = (record: number): boolean => this.#makes(remark, source, record);
     if (source.message < 0)
-      return cached(this.#records, source.slot, () => [...this.#real.recordsAt(source.slot)]).some(makes);
+      return this.#records
+        .getOrInsertComputed(source.slot, () => [...this.#real.recordsAt(source.slot)])
+        .some(makes);
     const originals = this.#clock.forgettings
       .filter(({ slot, forgotten }) => slot === source.slot && forgotten === source.record)
       .map(({ record }) => record);

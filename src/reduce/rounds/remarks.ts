@@ -7,7 +7,6 @@
  * remark stays doubtful, the search restarts without rounds.
  */
 
-import { cached } from "../../base/maps.ts";
 import type { Engine } from "../../engine/engine.ts";
 import type { Instance } from "../../engine/evaluation/instances.ts";
 import { BFS } from "../../search/bfs/control.ts";
@@ -93,7 +92,7 @@ export class Remarks {
   }
 
   noteSource(remark: RemarkKey, evaluation: RemarkSource): void {
-    cached(this.sources, remark, () => []).push(evaluation);
+    this.sources.getOrInsert(remark, []).push(evaluation);
   }
 
   /** A budget needs no restart, because it counts as reached if it might be. */

@@ -5,7 +5,6 @@
  * for have no step of that action into a later round (untaken-steps.ts).
  */
 
-import { cached } from "../../base/maps.ts";
 import { attempted } from "../../engine/evaluation/attempted.ts";
 import { evaluateAction } from "../../engine/evaluation/evaluate-spec.ts";
 import type { Instance } from "../../engine/evaluation/instances.ts";
@@ -57,7 +56,7 @@ export class UnrealFailures {
   }
 
   note(instance: Instance, slot: number, record: number): void {
-    cached(this.#failed, slot, () => new Map()).set(record, instance);
+    this.#failed.getOrInsertComputed(slot, () => new Map()).set(record, instance);
   }
 
   /** `recordsAt` returns the records that behaviours put in a slot. */

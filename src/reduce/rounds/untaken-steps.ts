@@ -10,7 +10,6 @@
  * agree on the fields that decide a test, one is tried. A pair need not be reachable, so a test can fail without need.
  */
 
-import { cached } from "../../base/maps.ts";
 import type { Instance } from "../../engine/evaluation/instances.ts";
 import type { FilteredLink } from "../../engine/ignore/ignored.ts";
 import { ObjectionError } from "../../engine/objections/objection-error.ts";
@@ -167,7 +166,9 @@ export class UntakenSteps {
       mask = unionOf(samples.masks[ordinal] ?? maskOf(0), this.#clock.fieldsRead);
       mask = unionOf(mask, this.#learner?.live.control ?? NO_FIELDS);
       this.#seen = mask;
-      for (const sample of cached(samples.different, mask, () => this.#differentIn(samples.all, mask))) {
+      for (const sample of samples.different.getOrInsertComputed(mask, () =>
+        this.#differentIn(samples.all, mask),
+      )) {
         test(sample);
         this.#seen = unionOf(this.#seen, this.#clock.fieldsRead);
         if (this.#seen !== mask) break;
@@ -198,7 +199,7 @@ export class UntakenSteps {
       if (this.#clock.ofMessage(one.message) !== OPEN || one.instance.action.transport !== null) continue;
       for (const link of engine.ignored.linksAt[one.instance.slot]) {
         const cell = sets.components.cellAt[link.receiver];
-        const samples = cached(records, cell, () => samplesOf(this.#recordsIn(cell)));
+        const samples = records.getOrInsertComputed(cell, () => samplesOf(this.#recordsIn(cell)));
         this.#forAll(samples, one, ({ record }) => {
           if (this.#isDropped(one, link, record)) this.#tryIgnored(one, cell, record, actions);
         });

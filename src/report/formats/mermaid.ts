@@ -4,7 +4,6 @@
  * show local changes and the messages in flight at the end. Steps relevant to the failure are highlighted.
  */
 
-import { addTo } from "../../base/maps.ts";
 import { plural, truncated } from "../../base/text/layout.ts";
 import { printable } from "../../base/text/printable.ts";
 import type { TraceStep, Violation } from "../../engine/step/trace.ts";
@@ -46,8 +45,8 @@ function diagram(run: RunInfo, violation: Violation, withChanges: boolean): stri
   const sentAt = new Map<number, MessageCopy[]>();
   const endingAt = new Map<number | null, MessageCopy[]>();
   for (const copy of copies) {
-    addTo(sentAt, copy.sentAt, copy);
-    for (const end of new Set([copy.receivedAt, copy.lostAt])) addTo(endingAt, end, copy);
+    sentAt.getOrInsert(copy.sentAt, []).push(copy);
+    for (const end of new Set([copy.receivedAt, copy.lostAt])) endingAt.getOrInsert(end, []).push(copy);
   }
 
   const stepLines = (step: TraceStep, before: TraceStep): string[] => {

@@ -6,7 +6,6 @@
  * Assumes that all states of a trace have the same variables, and that each variable always has the same owners.
  */
 
-import { addTo, cached } from "../../base/maps.ts";
 import type { Itf, ItfState, TraceMessage, TraceStep } from "../../engine/step/trace.ts";
 import type { BoundResult } from "../../search/result.ts";
 import { MESSAGE_WORDS, mapEntries } from "../itf.ts";
@@ -100,7 +99,7 @@ class Pool<T> {
   readonly #numbers = new Map<string, number>();
 
   numberOf(item: T): number {
-    return cached(this.#numbers, JSON.stringify(item), () => this.items.push(item) - 1);
+    return this.#numbers.getOrInsertComputed(JSON.stringify(item), () => this.items.push(item) - 1);
   }
 }
 
@@ -237,7 +236,7 @@ function stateOf(
     if (!touched.has(variable)) made[variable] = before[variable]!;
     else if (owner === undefined) made[variable] = filled[at]!;
     else {
-      addTo(maps, variable, [owner, filled[at]!]);
+      maps.getOrInsert(variable, []).push([owner, filled[at]!]);
       made[variable] = { "#map": maps.get(variable)! };
     }
   }

@@ -8,7 +8,6 @@
  * happens-before edge. Neither does reading another node's variables, as abstract specs do.
  */
 
-import { addTo } from "../../base/maps.ts";
 import { printable } from "../../base/text/printable.ts";
 import type { TraceStep, Violation } from "../../engine/step/trace.ts";
 import { formatMessage, mapEntries, nodeName, same, tupleItems } from "../itf.ts";
@@ -58,7 +57,7 @@ export function clockedEvents(run: RunInfo, trace: readonly TraceStep[]) {
 function sendsBefore(copies: readonly MessageCopy[], isEnvironment: (step: number) => boolean) {
   const before = new Map<number, number[]>();
   const add = (step: number | null, send: number): void => {
-    if (step !== null && send < step) addTo(before, step, send);
+    if (step !== null && send < step) before.getOrInsert(step, []).push(send);
   };
   for (const { sentAt, receivedAt, lostAt, duplicateOf } of copies) {
     add(receivedAt, sentAt);

@@ -1,6 +1,5 @@
 /** The wording of a replay's result, for all formats: what was replayed, what failed, and whether the claim is met. */
 
-import { addTo } from "../../base/maps.ts";
 import { plural } from "../../base/text/layout.ts";
 import type { StepDifference, ValueDifference, Violation } from "../../engine/step/trace.ts";
 import { formerModelInWords } from "../former-model.ts";
@@ -94,7 +93,7 @@ function otherFindings({ findings }: ReplaySummary, ending: Violation, last: num
         : kind === "invariant" || kind === "step"
           ? `${property}${instance} is violated`
           : `${property}${instance} ${kind === "assertion" ? "fails the assertion" : "throws"} ${JSON.stringify(message)}`;
-    addTo(stepsOf, what, step);
+    stepsOf.getOrInsert(what, []).push(step);
   }
   return [...stepsOf].map(([what, steps]) =>
     steps.length === 1 && steps[0] === 0

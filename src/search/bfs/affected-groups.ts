@@ -7,7 +7,6 @@
  * V8 compiles its arrays as constants; see engine/loop/loop.ts.
  */
 
-import { cached } from "../../base/maps.ts";
 import { type Batch, fixedWords } from "../../engine/loop/batch.ts";
 import type { CheckGroup } from "../../engine/properties/check-groups.ts";
 import type { StateTable } from "../../engine/state-table.ts";
@@ -179,7 +178,7 @@ function readersBySlot(
   const bySlot = new Map<number, Readers[]>();
   for (const [number, { slots, projections }] of groups.entries())
     for (const [n, slot] of slots.entries()) {
-      const all = cached(bySlot, slot, () => []);
+      const all = bySlot.getOrInsert(slot, []);
       const column = columnOf(projections[n]);
       const section = number >>> 5;
       const readers = all.find((some) => some.column === column && some.section === section);
@@ -194,6 +193,6 @@ function wordsRead(table: StateTable, bySlot: ReadonlyMap<number, readonly Reade
   const byWord = new Map<number, SlotRead[]>();
   for (const [at, readers] of bySlot)
     if (maskOf[at] !== 0)
-      cached(byWord, wordOf[at], () => []).push({ shift: shiftOf[at], mask: maskOf[at], readers });
+      byWord.getOrInsert(wordOf[at], []).push({ shift: shiftOf[at], mask: maskOf[at], readers });
   return table.bitsOf(bySlot.keys()).map(([word, bits]) => ({ word, bits, slots: byWord.get(word)! }));
 }

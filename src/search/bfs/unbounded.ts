@@ -6,7 +6,6 @@
  * runs in one thread and only reads stored states, so it does not slow the search loop.
  */
 import { isCollection, isList, isRecord } from "immutable";
-import { cached } from "../../base/maps.ts";
 import type { Channel, Mailbox, StateVariable } from "../../spec/state/state-variable.ts";
 import { isValueObject } from "../../spec/values/value.ts";
 
@@ -152,7 +151,7 @@ function measuring(variable: StateVariable, decode: (part: number) => unknown) {
   }
 
   function isNew(path: string, value: object): boolean {
-    const measured = cached(measuredAt, path, () => new Set());
+    const measured = measuredAt.getOrInsertComputed(path, () => new Set());
     if (measured.has(value)) return false;
     measured.add(value);
     return true;

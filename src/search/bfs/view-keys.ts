@@ -1,6 +1,5 @@
 /** Computes what the VIEW of a TLA+ spec shows of a state. Each worker has its own caches. */
 
-import { cached } from "../../base/maps.ts";
 import type { Engine } from "../../engine/engine.ts";
 import { PartCache } from "../../engine/parts/part-cache.ts";
 import { avalanche, hashOfText } from "../../engine/parts/words.ts";
@@ -38,7 +37,7 @@ export function viewKeys({ parts, checks }: Pick<Engine, "parts" | "checks">, vi
     if (shared === undefined) return ids;
     const { slot, shown } = shared;
     const kind = parts.kindAt[slot];
-    ids[slot] = cached(shownOfShared, ids[slot], () =>
+    ids[slot] = shownOfShared.getOrInsertComputed(ids[slot], () =>
       parts.intern(kind, shown(parts.value(kind, ids[slot]))),
     );
     return ids;

@@ -3,7 +3,7 @@
  * states, and runs in the serial section. It counts hashes in whole levels, so two runs may differ by a few values.
  */
 
-import { cached, groups } from "../../base/maps.ts";
+import { groups } from "../../base/maps.ts";
 import type { Engine } from "../../engine/engine.ts";
 import { avalanche } from "../../engine/parts/words.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
@@ -92,7 +92,7 @@ class Tally {
     const byField = new Map<string, Set<number>>();
     for (const part of stored.form === "fields" ? (this.#parts ?? []) : [])
       for (const [field, position] of parts.shapeAt(stored, part).positions)
-        cached(byField, field, () => new Set()).add(parts.member(ordinal, part, position));
+        byField.getOrInsertComputed(field, () => new Set()).add(parts.member(ordinal, part, position));
     const fields = [...byField].map(([field, values]) => ({ name: field, values: values.size }));
     return { name, values: this.#values.size, fields: fields.sort((a, b) => b.values - a.values) };
   }

@@ -2,7 +2,6 @@
 
 import { closeSync, openSync, readSync, statfsSync } from "node:fs";
 import { Store } from "../../base/files/store.ts";
-import { cached } from "../../base/maps.ts";
 import { STATE_FILE } from "./state-files.ts";
 import { type Storage, StorageError } from "./storage.ts";
 
@@ -28,7 +27,7 @@ export class DirectoryStorage implements Storage {
 
   read(file: string, position: number, into: Uint8Array): number {
     return this.#tried("read", () => {
-      const handle = cached(this.#reading, file, () => openSync(this.#store.pathOf(file), "r"));
+      const handle = this.#reading.getOrInsertComputed(file, () => openSync(this.#store.pathOf(file), "r"));
       return readSync(handle, into, 0, into.length, position);
     });
   }

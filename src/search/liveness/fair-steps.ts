@@ -8,7 +8,6 @@
  * not know how.
  */
 
-import { cached } from "../../base/maps.ts";
 import type { Engine } from "../../engine/engine.ts";
 import { boundValue, type Instance } from "../../engine/evaluation/instances.ts";
 import { EMPTY_LINK } from "../../engine/parts/part-values.ts";
@@ -138,6 +137,6 @@ export function fairSteps({ model, parts, transitions, checks }: Engine) {
   }
 
   function numberOf(key: string, make: () => Process): number {
-    return cached(numbers, key, () => processes.push(make()) - 1);
+    return numbers.getOrInsertComputed(key, () => processes.push(make()) - 1);
   }
 }

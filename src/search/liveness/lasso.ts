@@ -8,7 +8,6 @@
  * state that satisfies one more fair process, and then returns.
  */
 
-import { cached } from "../../base/maps.ts";
 import type { CheckInstance } from "../../engine/properties/check.ts";
 import {
   compareSteps,
@@ -172,7 +171,7 @@ export function lassoOf(
   }
 
   function enter(before: Place | null, change: ProcessStep | null, ids: Int32Array): Place {
-    const outgoing = cached(stepsByState, ids.join(), () => fairSteps.of(ids));
+    const outgoing = stepsByState.getOrInsertComputed(ids.join(), () => fairSteps.of(ids));
     const { kind, check } = property;
     const here = [...outgoing.possible, ...outgoing.refused.keys()];
     const by = change?.process ?? -1;

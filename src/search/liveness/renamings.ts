@@ -1,6 +1,5 @@
 /** Memoizes how permutations compose, and how they map processes and the instances of a property. */
 
-import { cached } from "../../base/maps.ts";
 import type { Permutation, ScalarsetMembers } from "../../engine/symmetry/permutation.ts";
 import type { PermutationGroup } from "./fair-components.ts";
 import type { FairSteps } from "./fair-steps.ts";
@@ -13,22 +12,25 @@ export function knownRenamings(names: ScalarsetMembers, steps: FairSteps, nodes:
   const products = new Map<number, Map<number, number>>();
   const processes = new Map<number, Map<number, number>>();
   const permutationOf = (rank: number): Permutation =>
-    cached(permutations, rank, () => names.permutationOf(rank));
+    permutations.getOrInsertComputed(rank, () => names.permutationOf(rank));
   return (property: TemporalProperty): PermutationGroup => ({
     composed(first, second) {
       if (first === 0) return second;
       if (second === 0) return first;
-      const row = cached(products, first, newRow);
-      return cached(row, second, () => names.composed(permutationOf(first), permutationOf(second)).rank);
+      const row = products.getOrInsertComputed(first, newRow);
+      return row.getOrInsertComputed(
+        second,
+        () => names.composed(permutationOf(first), permutationOf(second)).rank,
+      );
     },
     inverse(rank) {
       if (rank === 0) return 0;
-      return cached(inverses, rank, () => names.inverseOf(permutationOf(rank)).rank);
+      return inverses.getOrInsertComputed(rank, () => names.inverseOf(permutationOf(rank)).rank);
     },
     process(process, rank) {
       if (rank === 0) return process;
-      const row = cached(processes, rank, newRow);
-      return cached(row, process, () => steps.renamed(process, permutationOf(rank)));
+      const row = processes.getOrInsertComputed(rank, newRow);
+      return row.getOrInsertComputed(process, () => steps.renamed(process, permutationOf(rank)));
     },
     values: (rank) => nodes.moved(property, rank),
   });

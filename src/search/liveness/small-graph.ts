@@ -1,6 +1,5 @@
 /** Builds the whole state graph of a small model with the spec's own functions, and without symmetry. */
 
-import { cached } from "../../base/maps.ts";
 import { processKey } from "../../engine/step/lasso-check.ts";
 import type { Parts, Stepper } from "../../engine/step/stepper.ts";
 import type { ActionDefinition } from "../../spec/model/definitions.ts";
@@ -32,7 +31,7 @@ export function smallGraphOf(stepper: Stepper): SmallGraph | null {
   const numberOf = (parts: Parts): number => {
     const key = stepper.keyOf(parts);
     byteCount += key.length;
-    return cached(numbers, key, () => states.push(parts) - 1);
+    return numbers.getOrInsertComputed(key, () => states.push(parts) - 1);
   };
   const statesMax = Math.min(STATES_MAX, EVALUATIONS_MAX / stepper.instances.length);
   const starts = stepper.initialStates();
@@ -50,7 +49,7 @@ export function smallGraphOf(stepper: Stepper): SmallGraph | null {
         const to = numberOf(parts);
         if (fault !== null) return { to, process: NO_PROCESS };
         const key = processKey(stepper, instance, argument);
-        return { to, process: cached(processes, key, () => actions.push(instance.action) - 1) };
+        return { to, process: processes.getOrInsertComputed(key, () => actions.push(instance.action) - 1) };
       });
     steps.push(own.filter(({ to }) => to !== from));
   }

@@ -3,7 +3,6 @@
  * builds it while the others wait. It uses no symmetry, because a formula may refer to one member of a symmetry set.
  */
 
-import { cached } from "../../base/maps.ts";
 import type { Engine } from "../../engine/engine.ts";
 import { ask } from "../../engine/evaluation/evaluate-spec.ts";
 import type { Instance } from "../../engine/evaluation/instances.ts";
@@ -152,6 +151,6 @@ export function wholeGraph(engine: Engine, view: TlaView | null, only: FirstLeve
 
   function firstWithView(ids: Int32Array, state: number): number {
     if (view === null) return state;
-    return cached(views, keyOf(ids), () => state);
+    return views.getOrInsert(keyOf(ids), state);
   }
 }

@@ -1,4 +1,3 @@
-import { cached } from "../../base/maps.ts";
 import { specScope } from "../../base/spec-scope.ts";
 import { RELOAD } from "../../spec/call-site.ts";
 
@@ -12,7 +11,7 @@ const urlsInJob = specScope.collection(new Map<string, string>());
  * spec has changed there, so a later job uses another URL.
  */
 export function importBundle(url: string): Promise<object> {
-  return import(cached(urlsInJob, url, () => unusedUrl(url)));
+  return import(urlsInJob.getOrInsertComputed(url, () => unusedUrl(url)));
 }
 
 function unusedUrl(url: string): string {

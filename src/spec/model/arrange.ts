@@ -6,7 +6,6 @@
  * - `first()` and the like must not single out an id. sanitizer/audit/arranged-starts.ts tests that.
  * - The steps of `m.startAfter` name ids, so the stepper takes them from every order.
  */
-import { cached } from "../../base/maps.ts";
 import { RuleError } from "../errors.ts";
 import { note } from "../notes.ts";
 import { Scoped } from "../scoped.ts";
@@ -97,8 +96,8 @@ export class Arrangements {
 
   #noteTaken(id: Id, order: readonly Id[], evaluation: Evaluation): void {
     const { initializer, takenFrom } = evaluation;
-    const isRepeated = cached(takenFrom, id, () => order) !== order;
-    const isShared = cached(this.#takenBy, id, () => initializer) !== initializer;
+    const isRepeated = takenFrom.getOrInsert(id, order) !== order;
+    const isShared = this.#takenBy.getOrInsert(id, initializer) !== initializer;
     if (isRepeated || isShared) noteRepetition(id);
   }
 }

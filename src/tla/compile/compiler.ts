@@ -3,7 +3,6 @@
  * expression has no value, the formula is evaluated again with tracing code, which finds the location of the error.
  */
 
-import { cached } from "../../base/maps.ts";
 import type { SourceLocation } from "../../spec/call-site.ts";
 import type { OrderSite } from "../../spec/errors.ts";
 import { collectingOrderSites, noteOrderRead, takeOrderRead } from "../../spec/values/order-reads.ts";
@@ -178,7 +177,7 @@ export class Compiler implements Linker {
   }
 
   operator(definition: Definition): Code {
-    return cached(this.#operators, definition, () =>
+    return this.#operators.getOrInsertComputed(definition, () =>
       this.#evaluating(definition.body, inputsOf(definition), (writer) => writer.operator(definition)),
     );
   }
@@ -192,9 +191,9 @@ export class Compiler implements Linker {
   }
 
   subterm(term: Term, purpose: Purpose): Code {
-    const known = cached(this.#subterms, term, () => new Map<Purpose, Code>());
+    const known = this.#subterms.getOrInsertComputed(term, () => new Map<Purpose, Code>());
     const free = [...factsOf(term).free];
-    return cached(known, purpose, () =>
+    return known.getOrInsertComputed(purpose, () =>
       typeof purpose === "string"
         ? this.#evaluating(term, free, (writer) => writer[purpose](term))
         : this.#solving(term, free, purpose),
@@ -231,7 +230,7 @@ export class Compiler implements Linker {
     const compute = (): LazyValue =>
       this.host.run.during({ isLive: !this.isTraced }, () => this.#compute(term));
     const watched = (): LazyValue => this.lastingMisses.watch(compute);
-    return cached(this.#constants, term, () => new Constant(watched, this.#symmetry, term.place));
+    return this.#constants.getOrInsertComputed(term, () => new Constant(watched, this.#symmetry, term.place));
   }
 
   #compute(term: Term): LazyValue {

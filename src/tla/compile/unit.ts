@@ -3,7 +3,6 @@
  * specification is passed in as objects and never becomes source text.
  */
 
-import { cached } from "../../base/maps.ts";
 import type { Host } from "../library/native.ts";
 import { factsOf } from "../terms/level.ts";
 import type { Definition, Local, Term, Variable } from "../terms/term.ts";
@@ -57,11 +56,11 @@ export class CompilationUnit {
   /** Returns code that refers to an arbitrary JavaScript value. */
   refer(object: unknown): string {
     if (typeof object === "number" || typeof object === "boolean" || object === null) return `(${object})`;
-    return cached(this.#objects, object, () => this.fresh());
+    return this.#objects.getOrInsertComputed(object, () => this.fresh());
   }
 
   name(local: Local): string {
-    return cached(this.#locals, local, () => this.fresh());
+    return this.#locals.getOrInsertComputed(local, () => this.fresh());
   }
 
   names(locals: readonly Local[]): string {

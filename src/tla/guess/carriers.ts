@@ -1,6 +1,5 @@
 /** Finds the variables that hold messages in sampled states: records with a sender and a receiver. */
 
-import { cached } from "../../base/maps.ts";
 import { NO_MESSAGE_FIELDS } from "../../spec/front-end/guesses.ts";
 import { profileOf } from "../model/sampling-profile.ts";
 import type { Program } from "../program.ts";
@@ -30,7 +29,7 @@ const known = new WeakMap<Program, readonly Carrier[]>();
 
 export function carriersOf(program: Program): readonly Carrier[] {
   if (program.messageFields === NO_MESSAGE_FIELDS) return [];
-  return cached(known, program, () =>
+  return known.getOrInsertComputed(program, () =>
     program.variables.flatMap((variable) => {
       const values = [...new Set(profileOf(program).sample.map((state) => state[variable.index]))];
       for (const depth of [0, 1, 2])

@@ -1,5 +1,4 @@
 /** Finds the sender and the receiver of a message from its fields, and from the indexes of its collection. */
-import { cached } from "../../base/maps.ts";
 import { predecessorOf, type VariableValues } from "../model/sample.ts";
 import { profileOf } from "../model/sampling-profile.ts";
 import type { Program } from "../program.ts";
@@ -22,7 +21,7 @@ const known = new WeakMap<Carrier, { readonly indexes: readonly LinkEnd[] | null
 export function indexesOf(program: Program, carrier: Carrier): readonly LinkEnd[] | null {
   if (carrier.depth === 0) return [];
   const guess = carrier.from !== null || carrier.to !== null ? indexesByFields : indexesByActors;
-  return cached(known, carrier, () => ({ indexes: guess(program, carrier) })).indexes;
+  return known.getOrInsertComputed(carrier, () => ({ indexes: guess(program, carrier) })).indexes;
 }
 
 /** Returns null if the receiver is unknown, or if a field contradicts the collection that holds the message. */

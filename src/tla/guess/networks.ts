@@ -6,7 +6,6 @@
  * them, the direction follows from the node that changes when a queue grows or shrinks.
  */
 
-import { cached } from "../../base/maps.ts";
 import type { Guesses } from "../../spec/front-end/guesses.ts";
 import type { PlainCall } from "../../spec/front-end/plain-steps.ts";
 import { profileOf } from "../model/sampling-profile.ts";
@@ -21,7 +20,7 @@ const known = new WeakMap<Program, readonly Carrier[]>();
 
 /** Other carriers are mostly histories, or a node's copies of the messages that it has received. */
 export function networksOf(program: Program): readonly Carrier[] {
-  return cached(known, program, () => {
+  return known.getOrInsertComputed(program, () => {
     const carriers = carriersOf(program);
     if (carriers.length === 0) return [];
     const branches = profileOf(program).actions.flatMap((action) => branchesOf(program, action));

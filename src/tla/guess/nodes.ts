@@ -1,5 +1,4 @@
 /** Guesses the nodes of a spec from sampled states. A guess steers walks and pictures, and never affects a verdict. */
-import { cached } from "../../base/maps.ts";
 import { profileOf } from "../model/sampling-profile.ts";
 import type { Program } from "../program.ts";
 import { areSame } from "../values/order.ts";
@@ -12,7 +11,7 @@ const known = new WeakMap<Program, readonly TlaValue[]>();
 
 /** Returns the model values, strings or numbers that are the domain of the most variables; none if there are none. */
 export function guessedNodes(program: Program): readonly TlaValue[] {
-  return cached(known, program, () => {
+  return known.getOrInsertComputed(program, () => {
     const { sample } = profileOf(program);
     const domains = program.variables.flatMap(({ index }) => {
       const domain = fixedDomain(sample.map((state) => state[index]));

@@ -2,7 +2,6 @@
  * Follows the data of a JSON file through a spec. An empty object *escapes* if it may reach a state, a set or another
  * place where it can lose its identity. If none escapes, every other `<<>>` has the text `[]`.
  */
-import { cached } from "../../base/maps.ts";
 import { specScope } from "../../base/spec-scope.ts";
 import { childrenOf, isOperation, type Local, type Term } from "../terms/term.ts";
 import { keysOf, Mapping, type TlaValue } from "../values/value.ts";
@@ -25,7 +24,7 @@ export class EscapeAnalysis {
 
   /** Whether an empty object escapes if `source` has the value `data`. Do not ask again after the answer true. */
   from(source: Term | Local, data: TlaValue): boolean {
-    const followed = cached(this.#followed, source, () => new Set<TlaValue>());
+    const followed = this.#followed.getOrInsertComputed(source, () => new Set<TlaValue>());
     if (followed.has(data) || !hasEmptyObject(data)) return false;
     followed.add(data);
     return (
@@ -48,14 +47,14 @@ export class EscapeAnalysis {
   }
 
   #link(term: Term): void {
-    const copy = (from: Term | Local, to: Term | Local) => cached(this.#copies, from, () => []).push(to);
+    const copy = (from: Term | Local, to: Term | Local) => this.#copies.getOrInsert(from, []).push(to);
     if (term.kind === "call") {
       copy(term.definition.body, term);
       for (const [at, arg] of term.args.entries()) copy(arg, term.definition.parameters[at]);
     } else if (term.kind === "local" && term.args.length === 0) copy(term.local.meaning ?? term.local, term);
     else if (term.kind === "let") copy(term.body, term);
     else if (isOperation(term, "if") || isOperation(term, "'")) for (const arg of term.args) copy(arg, term);
-    else for (const child of childrenOf(term)) cached(this.#users, child, () => []).push(term);
+    else for (const child of childrenOf(term)) this.#users.getOrInsert(child, []).push(term);
   }
 }
 

@@ -1,6 +1,5 @@
 /** Caches the compiled pieces of formulas. A thread declares its model twice, but divides each formula only once. */
 
-import { cached } from "../../base/maps.ts";
 import type { ActionSolver, CompiledFormula } from "../compile/compiler.ts";
 import type { Program } from "../program.ts";
 import type { NumberedShape } from "../split/views.ts";
@@ -25,9 +24,9 @@ export class Division {
    * either unsplit ("whole"), or split in the way that the sampling profile chose for it.
    */
   static of(program: Program, splits: readonly NumberedShape[], divides: boolean): Division {
-    const known = cached(divisions, program, () => new Map<string, Division>());
+    const known = divisions.getOrInsertComputed(program, () => new Map<string, Division>());
     const key = [divides, ...splits.map(({ kind }) => kind)].join();
-    return cached(known, key, () => new Division(program, splits, divides));
+    return known.getOrInsertComputed(key, () => new Division(program, splits, divides));
   }
 
   constructor(program: Program, splits: readonly NumberedShape[], divides: boolean) {
@@ -38,7 +37,7 @@ export class Division {
 
   action(action: TlaAction): Pieces<ActionSolver> {
     const { term, locals, rows } = action;
-    return cached(this.#actions, action, () =>
+    return this.#actions.getOrInsertComputed(action, () =>
       this.#divider("action")
         .action(term, { locals, rows })
         .map((piece) => ({ ...piece, run: this.#program.compiler.solver(piece.term, piece.locals, "next") })),
@@ -46,7 +45,7 @@ export class Division {
   }
 
   predicate(term: Term): Pieces<CompiledFormula<boolean>> {
-    return cached(this.#predicates, term, () =>
+    return this.#predicates.getOrInsertComputed(term, () =>
       this.#divider("predicate")
         .predicate(term, ONE_ROW)
         .map((piece) => ({ ...piece, run: this.#program.compiler.predicate(piece.term, piece.locals) })),

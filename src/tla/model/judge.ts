@@ -3,7 +3,6 @@
  * the state as the whole formula gets as few cache hits, so it only adds cost.
  */
 
-import { cached } from "../../base/maps.ts";
 import { Frame, KEPT, LEVEL_INDEX } from "../compile/frame.ts";
 import { attempt } from "../errors.ts";
 import type { Program } from "../program.ts";
@@ -36,13 +35,15 @@ export function judgesOf(
   });
   const known = new Map<string, number>();
   /** `ids[state][part]` is an id for the value of that part in that sampled state. */
-  const ids = all.map((writes) => writes.map((write) => cached(known, codeOf(write[1]), () => known.size)));
+  const ids = all.map((writes) =>
+    writes.map((write) => known.getOrInsertComputed(codeOf(write[1]), () => known.size)),
+  );
   /** A few sampled states, each as a map from part to value. */
   const states = spread(all, STATES_MAX).map((writes) => new Map(writes));
   const inputCounts = new Map<string, number>();
   const costs = new WeakMap<Piece, number>();
   return (kind) => {
-    const costOf = (piece: Piece): number => cached(costs, piece, () => runs(piece, kind));
+    const costOf = (piece: Piece): number => costs.getOrInsertComputed(piece, () => runs(piece, kind));
     return (whole, pieces) => pieces.reduce((sum, piece) => sum + costOf(piece), 0) < costOf(whole);
   };
 
@@ -73,7 +74,7 @@ export function judgesOf(
         const frame = new Frame((index) => (index === LEVEL_INDEX ? 1 : viewOf(splits[index], parts)));
         attempt(() => run(frame, row, write), false);
       }
-      const inputs = cached(inputCounts, [...read].join(), () => inputCount([...read]));
+      const inputs = inputCounts.getOrInsertComputed([...read].join(), () => inputCount([...read]));
       // If nearly every sampled state is a distinct input, the search has far more inputs than the sample shows.
       sum += INSTANCE_COST + inputs ** GROWTH * Math.sqrt(ids.length / (ids.length - inputs + 1));
     }

@@ -1,6 +1,5 @@
 /** The sampling profile of a program: its actions, sampled states and variable shapes. Computed once in each thread. */
 
-import { cached } from "../../base/maps.ts";
 import { type SelectingCondition, sieveOf } from "../compile/sieve.ts";
 import { attempt } from "../errors.ts";
 import type { Program } from "../program.ts";
@@ -28,7 +27,7 @@ const STARTS_MAX = 2000;
 const profiles = new WeakMap<Program, SamplingProfile>();
 
 export function profileOf(program: Program): SamplingProfile {
-  return cached(profiles, program, () => sampled(program));
+  return profiles.getOrInsertComputed(program, () => sampled(program));
 }
 
 function sampled(program: Program): SamplingProfile {

@@ -1,6 +1,5 @@
 /** Declares a program in a Model: its variables, initial states, actions, invariants and constraints. */
 
-import { cached } from "../../base/maps.ts";
 import type { SourceLocation } from "../../spec/call-site.ts";
 import { placing } from "../../spec/call-site.ts";
 import { AssertionFailure, UnsupportedError } from "../../spec/errors.ts";
@@ -204,7 +203,7 @@ export class TlaModel {
       return { run: pieces[at].run, row, isValid: valid[at].has(codeOf(tupleOf(row))) };
     };
     this.model.action(name, ranges, (state, bound) => {
-      const { run, row, isValid } = cached(calls, bound, () => callOf(bound));
+      const { run, row, isValid } = calls.getOrInsertComputed(bound, () => callOf(bound));
       if (!isValid) return null;
       const stepsFrom = (access: Access): StepWrites[] => {
         const steps: StepWrites[] = [];

@@ -1,5 +1,4 @@
 /** The states that the ordered search has found. Equal values of variables are stored once. */
-import { cached } from "../../base/maps.ts";
 import { Frame } from "../compile/frame.ts";
 import type { Program } from "../program.ts";
 import { factsOf } from "../terms/level.ts";
@@ -61,7 +60,7 @@ export class OrderedStateSet {
     };
     const stored =
       this.#orbits === null
-        ? cached(this.#nodes, view.map((value) => this.#numberOf(value)).join(), store)
+        ? this.#nodes.getOrInsertComputed(view.map((value) => this.#numberOf(value)).join(), store)
         : this.#orbits.itemOf(tupleOf(view), () => [tupleOf(this.#interned(view)), store()]);
     return { stored, isNew };
   }

@@ -8,7 +8,6 @@
  * one encoding, whatever shapes were chosen.
  */
 import { List } from "immutable";
-import { cached } from "../../base/maps.ts";
 import { placing } from "../../spec/call-site.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
@@ -110,13 +109,13 @@ export class PartLayout {
 
   #idSet(names: readonly string[]): IdSet {
     const name = `{${names.join(", ")}}`;
-    return cached(this.#idSets, name, () => this.#model.namedIds(name, names, true));
+    return this.#idSets.getOrInsertComputed(name, () => this.#model.namedIds(name, names, true));
   }
 
   /** Returns the state variable with this name, declaring it on first use. Slots that no part uses stay null. */
   #kind(name: string, [first, second]: readonly IdSet[]): StateVariable {
     const m = this.#model;
-    return cached(this.#kinds, name, () => {
+    return this.#kinds.getOrInsertComputed(name, () => {
       if (first === undefined) return m.cell(name, null).kind;
       return (second === undefined ? m.perNode(name, first, null) : m.perPair(name, [first, second], null))
         .kind;

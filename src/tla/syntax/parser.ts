@@ -1,5 +1,4 @@
 /** Parses the declarations and definitions of a module. Skips proofs. */
-import { cached } from "../../base/maps.ts";
 import { TokenCursor } from "./cursor.ts";
 import { ExpressionReader, isOperator } from "./expressions.ts";
 import { type SourceText, type Token, tokensOf, tokensOfModule } from "./lexer.ts";
@@ -17,7 +16,7 @@ export interface ParsedFile {
 const parsedFiles = new WeakMap<SourceText, ParsedFile>();
 
 export function parseModule(source: SourceText): ParsedFile {
-  return cached(parsedFiles, source, () => parsed(source));
+  return parsedFiles.getOrInsertComputed(source, () => parsed(source));
 }
 
 function parsed(source: SourceText): ParsedFile {

@@ -3,7 +3,6 @@
  * memoized under the values of the parts that it read.
  */
 
-import { cached } from "../../base/maps.ts";
 import type { StateGraph } from "../../spec/model/formulas.ts";
 import type { AtomicProposition, LtlFormula, Shortcut } from "./formula.ts";
 
@@ -28,7 +27,7 @@ export function labellingOf({ first, made, by, standsFor, instances, partAt, ask
   return truthOf;
 
   function truthOf(asked: LtlFormula | AtomicProposition): Truth {
-    return cached(truths, asked, () => ("op" in asked ? ofFormula(asked) : ofAtom(asked)));
+    return truths.getOrInsertComputed(asked, () => ("op" in asked ? ofFormula(asked) : ofAtom(asked)));
   }
 
   function ofFormula(formula: LtlFormula): Truth {

@@ -1,6 +1,5 @@
 /** Finds the operators with effects, such as TLCGet and Print, in formulas. */
 
-import { cached } from "../../base/maps.ts";
 import type { OfRun } from "../../spec/model/ordered.ts";
 import type { Native, OperatorEffect } from "../library/native.ts";
 import { factsOf } from "./level.ts";
@@ -12,7 +11,7 @@ const known = new WeakMap<Term, ReadonlySet<OperatorEffect>>();
 
 /** Returns all effects in a formula. Loading asks for many kinds of effects, and a large spec is slow to traverse. */
 function effectsIn(formula: Term): ReadonlySet<OperatorEffect> {
-  return cached(known, formula, () => {
+  return known.getOrInsertComputed(formula, () => {
     const natives = termsIn(formula).filter((term) => term.kind === "native");
     return new Set(natives.flatMap(({ native }) => native.effects ?? []));
   });

@@ -5,7 +5,6 @@
  * tell them apart.
  */
 
-import { cached } from "../../base/maps.ts";
 import { isFixed } from "./level.ts";
 import { type Definition, type ModuleIdentity, type Term, termsIn } from "./term.ts";
 
@@ -13,7 +12,7 @@ const owners = new WeakMap<Definition, readonly ModuleIdentity[]>();
 
 /** Whether a definition uses an ENABLED, WF, SF or `\cdot` that is written in an instance other than `giver`. */
 export function bindsElsewhere(definition: Definition, giver: ModuleIdentity): boolean {
-  const all = cached(owners, definition, () =>
+  const all = owners.getOrInsertComputed(definition, () =>
     termsIn(definition.body).flatMap((one) => (one.kind === "operator" && one.own ? [one.own] : [])),
   );
   return all.some((owner) => owner !== giver);

@@ -3,7 +3,6 @@
  * with the substitutions of that instance applied to its constants and variables.
  */
 
-import { addTo, cached } from "../../base/maps.ts";
 import type { SourceLocation } from "../../spec/call-site.ts";
 import { TlaError, wrong } from "../errors.ts";
 import { definitionsOf, LIBRARY, overrideOf } from "../library/index.ts";
@@ -81,7 +80,7 @@ export class Modules {
   }
 
   meaningOf(definition: Definition, origin: object, role: DefinitionMeaning["role"]): DefinitionMeaning {
-    addTo(this.copies, origin, definition);
+    this.copies.getOrInsert(origin, []).push(definition);
     return { kind: "definition", definition, origin, role };
   }
 
@@ -237,13 +236,13 @@ class Instance implements ResolvingContext {
     const known = this.#all.aliases.get(definition)?.find(isAlike);
     if (known !== undefined) return known;
     const alias = { ...definition, parameters: all };
-    addTo(this.#all.aliases, definition, alias);
+    this.#all.aliases.getOrInsert(definition, []).push(alias);
     return alias;
   }
 
   /** Reuses the meaning of a name that is already declared. As in TLC, two extended modules may declare one name. */
   #declare(kind: "constants" | "variables", declared: NameWithArity): Meaning {
-    return cached(this.#declared, declared.name, () =>
+    return this.#declared.getOrInsertComputed(declared.name, () =>
       kind === "constants" ? this.#constant(declared) : { kind: "variable", term: this.#variable(declared) },
     );
   }

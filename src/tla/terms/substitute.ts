@@ -1,5 +1,4 @@
 /** Substitution in terms, and expansion of definitions. Each copied term gets fresh locals, to avoid capture. */
-import { cached } from "../../base/maps.ts";
 import { bindsElsewhere, marked } from "./givers.ts";
 import { capturedBy, factsOf, isDrawnOnce, isFixed, isRecursive, LEVEL } from "./level.ts";
 import {
@@ -54,7 +53,7 @@ const expansions = new WeakMap<Term, Term>();
 
 /** Returns the body of a call. Unlike `unfold`, binds the arguments to locals, so that each is computed only once. */
 export function expand(call: TermOf<"call">): Term {
-  return cached(expansions, call, () => {
+  return expansions.getOrInsertComputed(call, () => {
     const named: Local[] = [];
     const args = argumentsOf(call).map((meaning, at) => {
       const isName = meaning.kind === "variable" || (meaning.kind === "local" && meaning.args.length === 0);

@@ -9,7 +9,6 @@
  * - `$` precedes the rank of a string, and `%` the rank of a model value.
  * - `'` precedes the length and text of a string without a rank; `#` does so for a model value.
  */
-import { cached } from "../../base/maps.ts";
 import { fail } from "../errors.ts";
 import { type AtomTable, COMPUTED } from "./names.ts";
 import { Atom, FiniteSet, Mapping, type TlaValue, tupleOf } from "./value.ts";
@@ -67,7 +66,7 @@ function listed(opening: string, values: readonly TlaValue[], closing: string): 
 
 /** Interns a list of field names; see `AtomTable.fieldLists`. */
 export function sharedFields({ fieldLists }: AtomTable, fields: readonly TlaValue[]): readonly TlaValue[] {
-  return cached(fieldLists, listed("", fields, ""), () => fields);
+  return fieldLists.getOrInsert(listed("", fields, ""), fields);
 }
 
 /** `share` may replace each decoded collection by an equal one. */

@@ -1,5 +1,4 @@
 /** Lazy sets of sets and functions: `SUBSET S`, `[S -> T]`, `[a : S]`, `S \X T`, `Seq(S)`. They list in TLC's order. */
-import { cached } from "../../base/maps.ts";
 import { specScope } from "../../base/spec-scope.ts";
 import { apply, asMapping, domain } from "./functions.ts";
 import { equals, isFunction, isSet, LazySet, type LazyValue, noting } from "./lazy.ts";
@@ -72,7 +71,9 @@ export class PowerSet extends Space {
 
   protected override list(): FiniteSet {
     if (powerSets.size > POWER_SETS_MAX) powerSets.clear();
-    return this.size > LISTED_MAX ? super.list() : cached(powerSets, members(this.base), () => super.list());
+    return this.size > LISTED_MAX
+      ? super.list()
+      : powerSets.getOrInsertComputed(members(this.base), () => super.list());
   }
 
   protected generator(): () => Iterator<TlaValue> {

@@ -6,7 +6,6 @@
  * An `IF` or `CASE` is split if it chooses among several named actions, but not in a helper that updates one variable.
  * An action with random values, a recursive action, and the second choice in a conjunction stay whole.
  */
-import { cached } from "../../base/maps.ts";
 import { type Carrier, carriersOf } from "../guess/carriers.ts";
 import { namesFault } from "../guess/names.ts";
 import { guessedNodes } from "../guess/nodes.ts";
@@ -58,7 +57,7 @@ const ROWS_MAX = 1024;
 const known = new WeakMap<TlaAction, readonly ActionBranch[]>();
 
 export function branchesOf(program: Program, action: TlaAction): readonly ActionBranch[] {
-  return cached(known, action, () => {
+  return known.getOrInsertComputed(action, () => {
     const { term, locals, rows } = action;
     const whole = { locals, rows, names: [], source: null };
     // Random values depend on the text of the formula, so a part would draw other values than the action.

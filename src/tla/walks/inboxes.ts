@@ -1,6 +1,5 @@
 /** Lists the messages over which a quantifier ranges. */
 
-import { cached } from "../../base/maps.ts";
 import type { FrontEndMessage, FrontEndState, Inbox } from "../../spec/front-end/plain-steps.ts";
 import { Frame } from "../compile/frame.ts";
 import { attempt } from "../errors.ts";
@@ -34,9 +33,11 @@ export class Inboxes {
   of({ source, locals }: ActionBranch, row: readonly TlaValue[]): Inbox | null {
     if (source === null) return null;
     if (source.isWhole)
-      return cached(this.#whole, source.carrier, () => ofVariable(source, this.#lister(source, locals, row)));
-    const byRow = cached(this.#others, source, () => new Map<readonly TlaValue[], Inbox>());
-    return cached(byRow, row, () => {
+      return this.#whole.getOrInsertComputed(source.carrier, () =>
+        ofVariable(source, this.#lister(source, locals, row)),
+      );
+    const byRow = this.#others.getOrInsertComputed(source, () => new Map<readonly TlaValue[], Inbox>());
+    return byRow.getOrInsertComputed(row, () => {
       const listIn = this.#lister(source, locals, row);
       return { messagesIn: (state) => ({ pending: listIn(state), spent: [] }) };
     });
@@ -61,7 +62,7 @@ export class Inboxes {
     };
     return (value) =>
       typeof value === "object"
-        ? (known.get(value) ?? cached(known, value, () => described(value)))
+        ? (known.get(value) ?? known.getOrInsertComputed(value, () => described(value)))
         : described(value);
   }
 }

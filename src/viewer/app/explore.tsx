@@ -1,5 +1,6 @@
 /** The entry point of the `dscheck explore` page: the viewer with a live source, and a status bar above it. */
 
+import "./map-methods.ts";
 import { render } from "preact";
 import { AskError, type LiveSource, openLiveSource } from "./live.ts";
 import { start } from "./page/app.tsx";

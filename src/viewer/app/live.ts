@@ -4,7 +4,6 @@
  */
 
 import { type Signal, signal } from "@preact/signals";
-import { addTo } from "../../base/maps.ts";
 import type { TraceStep } from "../../engine/step/trace.ts";
 import type { StateChange } from "../../report/changes.ts";
 import type { Snapshot } from "../../report/formats/page-data.ts";
@@ -417,7 +416,7 @@ function changesByOwner(changes: readonly StateChange[]): string[] {
   const byOwner = new Map<string, string[]>();
   for (const change of changes) {
     const [, owner = "", field = change.path] = /^(\w+\[[^\]]*\])\.(.*)$/s.exec(change.path) ?? [];
-    addTo(byOwner, owner, `${field} ${changeText(change)}`);
+    byOwner.getOrInsert(owner, []).push(`${field} ${changeText(change)}`);
   }
   return [...byOwner].map(([owner, texts]) => `${owner === "" ? "" : `${owner}: `}${texts.join(", ")}`);
 }

@@ -3,7 +3,6 @@
  * the ends of a trace. The states in between are rebuilt from the changes that each step lists.
  */
 
-import { addTo } from "../../base/maps.ts";
 import type { Itf, ItfState, TraceStep } from "../../engine/step/trace.ts";
 import { BLANK_STEP } from "../../engine/step/trace.ts";
 import { countFacts } from "../../report/counts.ts";
@@ -137,7 +136,7 @@ export function stateAfter(
   const byName = new Map<string, [string, ReportedChange][]>();
   for (const [path, change] of Object.entries(changed)) {
     const name = names.find((one) => path.startsWith(one) && isEnd(path, one.length)) ?? path;
-    addTo(byName, name, [path.slice(name.length), change]);
+    byName.getOrInsert(name, []).push([path.slice(name.length), change]);
   }
   const made = [...byName].map(([name, changes]) => [name, withChanges(before[name]!, changes, messages)]);
   return { ...before, ...Object.fromEntries(made) };

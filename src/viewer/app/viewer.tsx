@@ -5,6 +5,7 @@
  * (explore/). This folder may not know how a spec is loaded. The code in app/ sees only data.
  */
 
+import "./map-methods.ts";
 import { unpackSnapshot } from "../../report/formats/packed-page-data.ts";
 import { outcomeWords } from "../../report/outcome.ts";
 import { followAddress } from "./follow-address.ts";

@@ -3,7 +3,6 @@
  * are the same objects, so callers can use them as WeakMap keys.
  */
 
-import { cached } from "../../base/maps.ts";
 import { type Parts, type StateExpansion, Stepper } from "../../engine/step/stepper.ts";
 import type { Model } from "../../spec/model/model.ts";
 
@@ -35,6 +34,6 @@ export class MemoizingStepper extends Stepper {
   }
 
   override keyOf(parts: Parts): string {
-    return cached(this.#keys, parts, () => super.keyOf(parts));
+    return this.#keys.getOrInsertComputed(parts, () => super.keyOf(parts));
   }
 }

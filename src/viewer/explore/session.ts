@@ -5,7 +5,7 @@
  */
 
 import { BreadthFirstQueue } from "../../base/breadth-first.ts";
-import { cached, firstByKey } from "../../base/maps.ts";
+import { firstByKey } from "../../base/maps.ts";
 import { plural } from "../../base/text/layout.ts";
 import { fnv } from "../../engine/parts/words.ts";
 import { differentInitialStates, outcomeKey, stepChoice } from "../../engine/step/choice.ts";
@@ -303,16 +303,16 @@ export class ExploreSession {
   #choicesAt(parts: Parts): readonly Successor[] {
     const { successors } = this.#stepper.expand(parts);
     const keyOf = (step: Successor): string => `${step.text}\n${outcomeKey(this.#stepper, step)}`;
-    return cached(this.#choices, successors, () => firstByKey(successors, keyOf));
+    return this.#choices.getOrInsertComputed(successors, () => firstByKey(successors, keyOf));
   }
 
   #stateOf(parts: Parts): ItfState {
-    return cached(this.#states, parts, () => this.#stepper.stateOf(parts));
+    return this.#states.getOrInsertComputed(parts, () => this.#stepper.stateOf(parts));
   }
 
   #step(at: number, made: Successor | null, parts: Parts): TraceStep {
     if (made === null) return traceStep(this.#stepper, at, null, parts);
-    const step = cached(this.#steps, made, () => ({
+    const step = this.#steps.getOrInsertComputed(made, () => ({
       ...traceStep(this.#stepper, at, made, parts),
       location: this.#options.placeOf(made.instance.action.location),
     }));
@@ -323,7 +323,7 @@ export class ExploreSession {
   #earlierFailures({ states, made }: FollowedPath): EarlierFailure[] {
     return states.slice(0, -1).flatMap((parts, step) => {
       const last = step === 0 ? null : made[step - 1];
-      const failures = cached(this.#failures, last ?? parts, () => {
+      const failures = this.#failures.getOrInsertComputed(last ?? parts, () => {
         const path = last
           ? {
               states: [last.from, parts],
@@ -361,7 +361,7 @@ export class ExploreSession {
   }
 
   #offer(made: Successor): StepOption {
-    return cached(this.#offers, made, () => {
+    return this.#offers.getOrInsertComputed(made, () => {
       const { from, parts, text } = made;
       const step = actionStep(this.#stepper, made);
       return {

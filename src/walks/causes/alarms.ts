@@ -1,6 +1,5 @@
 /** Finds the alarms of a path on live nodes, also those that the walk has passed. It gives the library no command. */
 
-import { cached } from "../../base/maps.ts";
 import { DEADLOCK } from "../../search/finding-names.ts";
 import type { LiveLibrary } from "../../spec/model/implementation.ts";
 import type { Model } from "../../spec/model/model.ts";
@@ -106,7 +105,7 @@ export class Alarms {
   }
 
   #checkerOf(failure: string): LiveSystem {
-    return cached(this.#checkers, failure, () => {
+    return this.#checkers.getOrInsertComputed(failure, () => {
       const known = this.#model.properties
         .map(({ name }) => name)
         .filter((name) => name !== failure && name !== NO_CRASH);

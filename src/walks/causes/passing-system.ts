@@ -3,7 +3,6 @@
  * either passes such a violation or avoids its step. A frequent bug would otherwise hide a deeper one of its property.
  */
 
-import { cached } from "../../base/maps.ts";
 import type { Parts } from "../../engine/step/stepper.ts";
 import type { LiveLibrary } from "../../spec/model/implementation.ts";
 import type { Model } from "../../spec/model/model.ts";
@@ -54,7 +53,7 @@ export class PassingSystem extends LiveSystem {
   }
 
   protected override avoid(from: LiveState, step: LiveStep, failure: string): "outside" {
-    cached(this.avoided, from, () => []).push({ step, failure });
+    this.avoided.getOrInsert(from, []).push({ step, failure });
     return "outside";
   }
 

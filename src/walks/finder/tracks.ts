@@ -1,6 +1,5 @@
 /** Creates the tracks of one worker, and the engines that they need. */
 
-import { cached } from "../../base/maps.ts";
 import type { SizedModel } from "../../search/bounds/declare.ts";
 import { wipeMemory } from "../../search/worker.ts";
 import { SpecError } from "../../spec/errors.ts";
@@ -59,7 +58,7 @@ export class Tracks {
     }
     const searchCount = this.shares.filter((share) => share.rules !== null).length;
     const bytesMax = (STATES_SHARE * options.memoryBytesMax) / searchCount;
-    const system = cached(this.#searchSystems, sized, () => this.#newSearchSystem(sized));
+    const system = this.#searchSystems.getOrInsertComputed(sized, () => this.#newSearchSystem(sized));
     return new DelayTrack(sized, system, rules, { depthMax, bytesMax });
   }
 

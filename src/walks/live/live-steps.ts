@@ -3,7 +3,6 @@
  * that the walk then does not take costs a rebuild of that node.
  */
 
-import { cached } from "../../base/maps.ts";
 import {
   type ActionResult,
   applied,
@@ -190,7 +189,7 @@ export class LiveSteps {
       return part;
     const { codec } = this.stepper;
     const name = (): string => this.stepper.variableAt(slot).describe(slot);
-    return cached(this.#normalized, part, () =>
+    return this.#normalized.getOrInsertComputed(part, () =>
       storing(name, null, () => codec.decode(codec.encode(part)) as object),
     );
   }
@@ -246,7 +245,7 @@ export class LiveSteps {
   }
 
   #hashOf(message: object): number {
-    return cached(this.#hashes, message, () =>
+    return this.#hashes.getOrInsertComputed(message, () =>
       hashOfText(isOfLibrary(message) ? String(message[HIDDEN]) : this.stepper.keyOf([message])),
     );
   }

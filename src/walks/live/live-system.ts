@@ -3,7 +3,6 @@
  * model-system.ts, a failure is only a candidate, which a real search confirms.
  */
 import { hash } from "immutable";
-import { cached } from "../../base/maps.ts";
 import { type SpecPredicate, supposing } from "../../engine/evaluation/evaluate-spec.ts";
 import { productOf } from "../../engine/evaluation/instances.ts";
 import { avalanche } from "../../engine/parts/words.ts";
@@ -120,7 +119,7 @@ export class LiveSystem extends LiveSteps implements WalkedSystem<LiveState> {
     for (const part of state.shown)
       if (typeof part === "number") sum = avalanche(sum + part + 1);
       else if (isOfLibrary(part))
-        sum = avalanche(sum + cached(this.#viewHashes, part, () => hashOfView(part)));
+        sum = avalanche(sum + this.#viewHashes.getOrInsertComputed(part, () => hashOfView(part)));
     for (const { instance, content } of this.choices(state))
       if (instance.role === "delivery") sum = avalanche(sum + content);
     return sum;

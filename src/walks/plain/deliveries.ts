@@ -3,7 +3,7 @@
  * its handlers. A step names the one handler that it took, so that a plan can give that handler another message.
  */
 
-import { cached, groups } from "../../base/maps.ts";
+import { groups } from "../../base/maps.ts";
 import type { FrontEndMessage, FrontEndState, Inbox, PlainCall } from "../../spec/front-end/plain-steps.ts";
 import { type ActionInstance, type Choice, NO_NODE } from "../system.ts";
 
@@ -76,7 +76,7 @@ export class Deliveries {
   }
 
   #instanceOf(call: PlainCall, from: number, to: number): PlainInstance {
-    const instances = cached(this.#instances, call, () => []);
+    const instances = this.#instances.getOrInsert(call, []);
     const link = (from + 1) * (this.#nodes.length + 1) + to + 1;
     instances[link] ??= describedInstance(call, { from, to, ordinal: link }, [
       this.#nodes[from] ?? "",

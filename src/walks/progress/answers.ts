@@ -1,6 +1,5 @@
 /** The answers of the fair runs for each temporal property. A property counts as tested only on this evidence. */
 
-import { cached } from "../../base/maps.ts";
 import type { ProgressObstacle } from "../../search/methods/simulation-result.ts";
 
 /**
@@ -20,7 +19,7 @@ export type FairRunTally = Map<string, Map<FairRunVerdict, number>>;
 const OBSTACLES: readonly ProgressObstacle[] = ["error", "slow", "large"];
 
 export function addAnswer(answers: FairRunTally, property: string, answer: FairRunVerdict, count = 1): void {
-  const counts = cached(answers, property, () => new Map<FairRunVerdict, number>());
+  const counts = answers.getOrInsertComputed(property, () => new Map<FairRunVerdict, number>());
   counts.set(answer, (counts.get(answer) ?? 0) + count);
 }
 

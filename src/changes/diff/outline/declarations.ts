@@ -1,6 +1,5 @@
 /** Lists the declarations of a model with their code. An edit of a helper changes each declaration that names it. */
 
-import { addTo } from "../../../base/maps.ts";
 import type { Bundle } from "../../../check/load/bundle.ts";
 import { hashOf } from "../../../check/load/content-hash.ts";
 import { inputText } from "../../../check/load/encoding.ts";
@@ -124,7 +123,7 @@ function namesAmong(
   for (const { name, text } of texts.filter(({ kind }) => kind === "helper")) {
     const firstArgument = /^\S+ = \w+\.\w+\(\s*"([^"]*)"/.exec(text)?.[1];
     if (firstArgument !== undefined && declared.has(firstArgument)) state.set(name, firstArgument);
-    else addTo(helpers, name, text);
+    else helpers.getOrInsert(name, []).push(text);
   }
   return { helpers, state };
 }
@@ -139,7 +138,7 @@ function definitionsIn(files: readonly string[]): Helpers {
     const text = inputText(file).replace(/\(\*[\s\S]*?\*\)|\\\*.*|^[-=]{4,}.*/gm, "");
     const heads = [...text.matchAll(DEFINITION)];
     for (const [at, head] of heads.entries())
-      addTo(definitions, head[1], text.slice(head.index, heads[at + 1]?.index));
+      definitions.getOrInsert(head[1], []).push(text.slice(head.index, heads[at + 1]?.index));
   }
   return definitions;
 }

@@ -1,13 +1,12 @@
 /** Finds the code of a declaration that gets its name and function from a table or a wrapper. Its own call has only variables. */
 
-import { addTo } from "../../../base/maps.ts";
 import { parseJavaScript, partsOf, type SyntaxNode } from "../../../sanitizer/lint/syntax.ts";
 
 /** Returns, for each name, the entries of tables and the calls that have this name beside other code. */
 export function codeBesideNames(text: string): Map<string, string[]> {
   const found = new Map<string, string[]>();
   const visit = (node: SyntaxNode): void => {
-    for (const name of namesIn(node)) addTo(found, name, text.slice(node.start, node.end));
+    for (const name of namesIn(node)) found.getOrInsert(name, []).push(text.slice(node.start, node.end));
     for (const part of partsOf(node)) visit(part);
   };
   visit(parseJavaScript(text));

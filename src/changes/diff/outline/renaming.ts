@@ -6,7 +6,7 @@
  * name has left the model or object that has the new one. A property that now reads a second variable is thus edited.
  */
 
-import { addTo, firstByKey } from "../../../base/maps.ts";
+import { firstByKey } from "../../../base/maps.ts";
 import { parseJavaScript, partsOf, type SyntaxNode } from "../../../sanitizer/lint/syntax.ts";
 import { type FormerNames, stateName } from "../../mutate/evidence/former-names.ts";
 import type { Declaration, Outline, UnplacedChange } from "./change.ts";
@@ -68,7 +68,7 @@ function replacedNames(before: readonly Declaration[], after: readonly Declarati
     const gone = firstByKey(alike.filter(isGone), ({ name }) => name);
     const old = alike.find(({ name }) => name === now.name) ?? (gone.length === 1 ? gone[0] : undefined);
     for (const [at, name] of old?.names.entries() ?? [])
-      if (now.names[at] !== name) addTo(replaced, now.names[at], name);
+      if (now.names[at] !== name) replaced.getOrInsert(now.names[at], []).push(name);
   }
   return replaced;
 }

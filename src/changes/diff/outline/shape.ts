@@ -6,7 +6,6 @@
  * only rearranged, as when an expression becomes a function.
  */
 
-import { cached } from "../../../base/maps.ts";
 import { ParsedModule } from "../../../sanitizer/lint/parsed-module.ts";
 import { type NodeOf, type SyntaxNode, tokensOf } from "../../../sanitizer/lint/syntax.ts";
 import { stateName } from "../../mutate/evidence/former-names.ts";
@@ -117,7 +116,7 @@ export class Shapes {
   }
 
   #parse(piece: string): ParsedModule | string {
-    return cached(this.#parsed, piece, () => {
+    return this.#parsed.getOrInsertComputed(piece, () => {
       try {
         return new ParsedModule(piece, []);
       } catch (error) {

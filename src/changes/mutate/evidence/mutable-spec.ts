@@ -1,6 +1,6 @@
 /** One version of a spec, whose mutants a thread tries. The thread starts when it is first needed, and again after a mutant hangs. */
 
-import { cached, firstByKey } from "../../../base/maps.ts";
+import { firstByKey } from "../../../base/maps.ts";
 import { displayPath } from "../../../base/os/paths.ts";
 import { bundleData } from "../../../check/load/bundle.ts";
 import { SpecThread } from "../../../check/load/spec-thread.ts";
@@ -71,7 +71,7 @@ export class MutableSpec {
 
   /** Returns null if a model is too large for a whole search of a mutant. */
   sizeOf(model: number): Promise<ModelSize | null> {
-    return cached(this.#sizes, model, () =>
+    return this.#sizes.getOrInsertComputed(model, () =>
       this.#ask((thread) => thread.call("measure", model, SMALL_STATES_MAX)),
     );
   }

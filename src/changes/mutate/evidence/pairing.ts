@@ -3,7 +3,6 @@
  * tell equal code apart. But code that uses another state variable is other code. A mutant of edited code has no partner.
  */
 
-import { addTo } from "../../../base/maps.ts";
 import { type JavaScriptToken, tokensOf } from "../../../sanitizer/lint/syntax.ts";
 import type { PlacedMutant } from "../read-mutants.ts";
 import { type FormerNames, stateName } from "./former-names.ts";
@@ -70,7 +69,7 @@ function groupedBy(
   const found = new Map<string, number[]>();
   for (const [at, traits] of mutants) {
     const key = keyOf(traits);
-    if (key !== null) addTo(found, JSON.stringify(key), at);
+    if (key !== null) found.getOrInsert(JSON.stringify(key), []).push(at);
   }
   return found;
 }

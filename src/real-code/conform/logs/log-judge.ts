@@ -2,7 +2,6 @@
 
 import { writeSync } from "node:fs";
 import { EXIT, oneLine } from "../../../base/errors.ts";
-import { cached } from "../../../base/maps.ts";
 import { statOf } from "../../../base/os/stat.ts";
 import { plural } from "../../../base/text/layout.ts";
 import { logLine } from "../../../base/text/printable.ts";
@@ -215,7 +214,7 @@ function suspicionOf({ property, instance, step }: BrokenProperty): string {
 function takenBy(path: LinkedTrace): LogResult["taken"] {
   const taken = new Map<string, { logged: number; unseen: number }>();
   for (const { step, isUnseen } of linksOf(path)) {
-    const counts = cached(taken, step.instance.action.name, () => ({ logged: 0, unseen: 0 }));
+    const counts = taken.getOrInsertComputed(step.instance.action.name, () => ({ logged: 0, unseen: 0 }));
     counts[isUnseen ? "unseen" : "logged"]++;
   }
   return Object.fromEntries(taken);

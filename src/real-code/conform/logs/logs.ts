@@ -1,6 +1,5 @@
 /** Adapts log files for the search: one totally ordered sequence of lines, or one sequence for each machine. */
 
-import { cached } from "../../../base/maps.ts";
 import type { ClaimingLine, EventReader } from "../claims.ts";
 import { MapError } from "../pattern.ts";
 import type { Head, Log } from "../problem.ts";
@@ -62,7 +61,7 @@ export function mergedLog(
       if (line === null) continue;
       empty.delete(at);
       const machine = reading(json, () => reader.machineOf(json.event)) ?? json.file;
-      const lines = cached(byMachine, machine, () => []);
+      const lines = byMachine.getOrInsert(machine, []);
       const back = lines.length === 0 ? 0 : lines.at(-1)!.time! - line.time!;
       if (skew !== null && back > skew)
         throw new LogError(

@@ -4,7 +4,6 @@
  * Each walk repeats an earlier trace up to a step that covered something new. It then delays that step while others happen,
  * which makes a message stale. In each state, it prefers a step that covers something new.
  */
-import { cached } from "../../../base/maps.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
 import { PlanFollower, type PlannedStep, type PlannedSteps, planOf } from "../../../walks/plan.ts";
 import type { Random } from "../../../walks/random.ts";
@@ -115,7 +114,7 @@ export class OutcomeWalks {
     for (const [at, step] of planOf(path.steps).entries()) {
       const kind = kinds[at];
       if (kind !== null) {
-        const origins = cached(this.#origins, kind, () => []);
+        const origins = this.#origins.getOrInsert(kind, []);
         if (origins.push({ start: path.start, plan, depth: plan.length, step }) > ORIGINS_MAX)
           origins.shift();
       }

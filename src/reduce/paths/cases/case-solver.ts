@@ -1,6 +1,5 @@
 /** Solves cases for one worker. A result depends only on its job, and not on the cases that the worker has solved before. */
 
-import { cached } from "../../../base/maps.ts";
 import { dismissSpecError } from "../../../engine/evaluation/evaluate-spec.ts";
 import { CapacityError } from "../../../engine/parts/capacity-error.ts";
 import type { Verified } from "../../../sanitizer/audit/verified.ts";
@@ -111,12 +110,11 @@ export class CaseSolver {
       this.#real = new RealModel(this.#context, this.#real.known);
     const caseContext = {
       abstraction,
-      ignoreTests: cached(
-        this.#ignoreTests,
+      ignoreTests: this.#ignoreTests.getOrInsertComputed(
         abstraction,
         () => new IgnoreTests(this.subject, abstraction.layout),
       ),
-      symmetry: cached(this.#symmetries, start, () => new CaseSymmetry(this.subject, start)),
+      symmetry: this.#symmetries.getOrInsertComputed(start, () => new CaseSymmetry(this.subject, start)),
       queries: this.queries.filter(({ name }) => !job.settled.includes(name)),
       realWith: (settled: readonly string[]) => this.#realWith(settled),
       keepGoing,

@@ -5,7 +5,6 @@
  * This search is part of the proof: if it ends without an answer, the paths are excluded. So its key has the whole state, and
  * it drops a state only for an equal one with more messages.
  */
-import { cached } from "../../../base/maps.ts";
 import type { Paths } from "../formula/models.ts";
 import type { Graph, Vertex } from "../graph/graph.ts";
 import { type LocalCall, type LocalMessage, type LocalOutcome, NO_BUDGET } from "../local/calls.ts";
@@ -82,7 +81,7 @@ export class PathsReplay {
     for (let state = this.#queue.pop(); state !== undefined; state = this.#queue.pop()) {
       const { rows, amounts, vertices, mask } = state;
       const key = `${rows.map(({ id }) => id)};${amounts};${vertices.map(({ id }) => id)}`;
-      const masks = cached(this.#seen, key, () => []);
+      const masks = this.#seen.getOrInsert(key, []);
       if (masks.some((other) => (other & mask) === mask)) continue;
       if (++stateCount > statesMax) return "too-long";
       const answered = this.#answerIn(state) ?? (this.#isInside(state) ? this.#expand(state, masks) : null);

@@ -5,7 +5,6 @@
  *
  * The model of a behaviour makes its moves and its last vertices true, and then the least set of gates that follows.
  */
-import { addTo, cached } from "../../../base/maps.ts";
 import { ABSENT, PairMap } from "../../sets/tables.ts";
 import type { CandidateStep, Edge, Graph, GraphMove, Vertex } from "../graph/graph.ts";
 import type { EdgeLabel, LocalMessage } from "../local/calls.ts";
@@ -116,7 +115,7 @@ export class CaseFormula {
   }
 
   #isMade(update: LocalMessage): Literal {
-    return cached(this.#updateGates, update, () => {
+    return this.#updateGates.getOrInsertComputed(update, () => {
       const moves = this.graph.nodes[update.node].vertices
         .flatMap(({ loop, exits }) => [loop, ...exits])
         .filter(({ edges }) => edges.some(({ messages }) => messages?.includes(update)));
@@ -164,7 +163,7 @@ export class CaseFormula {
     const byMessages = new Map<Literal, Map<Literal, Literal[]>>();
     for (const step of steps) {
       const [messages, position, reads] = conditionsOf(step);
-      addTo(cached(byMessages, messages, newMap), position, reads);
+      byMessages.getOrInsertComputed(messages, newMap).getOrInsert(position, []).push(reads);
     }
     const ways: Literal[] = [];
     for (const [messages, byPosition] of byMessages) {
@@ -183,7 +182,9 @@ export class CaseFormula {
     if (!hasReads(label)) return TRUE;
     const { abstractReads, cellReads } = label;
     const gates =
-      cellReads.length === 0 ? [] : [cached(this.#cellGates, label, () => this.#cellsHave(label))];
+      cellReads.length === 0
+        ? []
+        : [this.#cellGates.getOrInsertComputed(label, () => this.#cellsHave(label))];
     for (let at = 0; at < abstractReads.length; at += 2)
       gates.push(this.#fact(vertex, abstractReads[at], abstractReads[at + 1]));
     return this.circuit.and(gates);
@@ -245,7 +246,7 @@ export class CaseFormula {
     const edges = this.graph.senders[message.id]!;
     const loops = new Map<Vertex, Edge[]>();
     for (const edge of edges)
-      if (edge.move.to === edge.from && !hasReads(edge.label)) addTo(loops, edge.from, edge);
+      if (edge.move.to === edge.from && !hasReads(edge.label)) loops.getOrInsert(edge.from, []).push(edge);
     // A move is needless here if its target can send the message too, on the same messages.
     const needed = edges.filter(
       (edge) => edge.move.to === edge.from || !loops.get(edge.move.to)?.some((loop) => covers(loop, edge)),

@@ -4,7 +4,7 @@
  * and an action throws in a step that is offered at the end.
  */
 
-import { addTo, cached, groups } from "../../../base/maps.ts";
+import { groups } from "../../../base/maps.ts";
 import type { Check, CheckInstance } from "../../../engine/properties/check.ts";
 import type { Renaming } from "../../../engine/symmetry/renamings.ts";
 import type { Vertex } from "../graph/graph.ts";
@@ -83,7 +83,8 @@ export class QueryGates {
       if (read === null) {
         if (!wanted.includes(this.#valueOf(leaf!))) return;
         const others = ends.map((one, node) => (node === lastNode ? TRUE : this.#gateOf(one)));
-        return addTo(lastsByOthers, circuit.and(others), this.#gateOf(ends[lastNode]));
+        lastsByOthers.getOrInsert(circuit.and(others), []).push(this.#gateOf(ends[lastNode]));
+        return;
       }
       if (read.node === BUDGETS) return visit(branch.child(valueAt(read)), lastNode);
       const whole = ends[read.node];
@@ -150,7 +151,7 @@ export class QueryGates {
 }
 
 function partsOf(ends: Ends, offset: number): readonly Ends[] {
-  return cached(ends.parts, offset, () => {
+  return ends.parts.getOrInsertComputed(offset, () => {
     const parts = groups(ends.vertices, ({ projection }) => projection.values[offset]);
     return parts.length === 1
       ? [ends]

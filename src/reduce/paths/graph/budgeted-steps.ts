@@ -2,7 +2,6 @@
  * Lemma 3: the budgeted steps of a behaviour form a multiset of classes, and a vertex's mask says which of them its node has made.
  * Equal budgeted steps get their bits in the order of time.
  */
-import { cached } from "../../../base/maps.ts";
 import { Rows } from "../../sets/tables.ts";
 import { UNREAD } from "../local/calls.ts";
 import type { RowLayout } from "../local/layout.ts";
@@ -100,7 +99,9 @@ export class BudgetedSteps {
 
   /** Returns the index of the next budgeted step of this class after those in `spent`; -1 if the case has no further one. */
   next(budgeted: BudgetedStep, spent: number): number {
-    const equal = cached(this.#masks, budgeted, () => this.#maskOf((_, at) => this.all[at] === budgeted));
+    const equal = this.#masks.getOrInsertComputed(budgeted, () =>
+      this.#maskOf((_, at) => this.all[at] === budgeted),
+    );
     const open = equal & ~spent;
     return open === 0 ? -1 : 31 - Math.clz32(open & -open);
   }

@@ -3,7 +3,6 @@
  * set of its vertex. The builder offers every message that any node can send to every vertex of its receiver. It tries all
  * combinations of the abstract values there, every vertex of the shared cells, and every amount of a budget that the case passes.
  */
-import { addTo } from "../../../base/maps.ts";
 import { ABSENT, PairMap } from "../../sets/tables.ts";
 import type { Abstraction } from "../abstraction.ts";
 import {
@@ -226,7 +225,7 @@ class Builder {
     for (const outcome of outcomes) {
       if (outcome.threw) {
         if (this.#hasTakenAllBudgeted(vertex))
-          addTo(this.#graph.errors, call.action, candidateOf(vertex, call, outcome));
+          this.#graph.errors.getOrInsert(call.action, []).push(candidateOf(vertex, call, outcome));
         continue;
       }
       if (call.action !== UPDATE) this.#noteOutcome(vertex, call, outcome);
@@ -263,7 +262,7 @@ class Builder {
     facts.limitsOfActions[call.action] |= this.#budgetBits[label.budget];
     if (budgetedSteps.rests[label.budget] === 0) facts.limitsHit |= this.#budgetBits[label.budget];
     if (this.#mayFollowCase(vertex, label))
-      addTo(furtherBudgeted, budgeted, candidateOf(vertex, call, outcome));
+      furtherBudgeted.getOrInsert(budgeted, []).push(candidateOf(vertex, call, outcome));
     const index = budgetedSteps.next(budgeted, vertex.spent);
     if (index < 0 || (budgetedSteps.earlier[index] & nodes[vertex.node].own & ~vertex.spent) !== 0) return;
     this.#addStep(vertex, call, label, projection, 1 << index);

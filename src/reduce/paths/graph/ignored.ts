@@ -4,7 +4,6 @@
  * one must not hide it.
  */
 
-import { cached } from "../../../base/maps.ts";
 import { ignores } from "../../../engine/evaluation/evaluate-spec.ts";
 import { Recorder } from "../../../engine/evaluation/observe.ts";
 import type { FilteredLink } from "../../../engine/ignore/ignored.ts";
@@ -61,7 +60,7 @@ export class IgnoreTests {
   }
 
   #testsOf(message: LocalMessage): readonly Test[] {
-    return cached(this.#tests, message, () =>
+    return this.#tests.getOrInsertComputed(message, () =>
       this.#subject.engine.ignored.links
         .filter(({ slot }) => slot === message.link)
         .map((link) => ({

@@ -1,6 +1,5 @@
 /** Memoizes the answers of properties, premises and constraints. They may read only concrete columns and budgets. */
 
-import { cached } from "../../../base/maps.ts";
 import type { Check, CheckInstance } from "../../../engine/properties/check.ts";
 import type { DecomposedModel } from "../subject.ts";
 import { equivariant, type RenamableCall } from "../symmetry/equivariance.ts";
@@ -28,7 +27,7 @@ export class PredicateTrees {
   }
 
   of(check: Check, instance: CheckInstance): MemoizedFunction<PredicateValue> {
-    return cached(this.#trees, instance, () => {
+    return this.#trees.getOrInsertComputed(instance, () => {
       const pair = this.#renamings.toFirstNames(Object.values(instance.bound));
       const evaluate = (valueAt: ValueAt): LocalEvaluation<PredicateValue> => {
         this.#subject.engine.parts.resizeIfNeeded();

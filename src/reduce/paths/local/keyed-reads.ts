@@ -3,7 +3,6 @@
  * whole, so this repeats the evaluation on proxies of the Maps. The results are still taken from the engine's evaluation.
  */
 import { type Map as ImmutableMap, isRecord } from "immutable";
-import { cached } from "../../../base/maps.ts";
 import { evaluateAction } from "../../../engine/evaluation/evaluate-spec.ts";
 import type { Instance } from "../../../engine/evaluation/instances.ts";
 import { type ObservedParts, type ObservedSource, Recorder } from "../../../engine/evaluation/observe.ts";
@@ -67,7 +66,7 @@ export class KeyedReads {
   }
 
   #proxied(stored: StoredField, value: unknown): { split: SplitCollection; proxy: unknown } {
-    return cached(this.#maps, stored, () => {
+    return this.#maps.getOrInsertComputed(stored, () => {
       const split = this.#splitOf(stored, value as ImmutableMap<unknown, unknown>);
       return { split, proxy: collectionProxy(split, READER) };
     });

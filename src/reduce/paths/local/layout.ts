@@ -3,7 +3,6 @@
  * position of a row: a field, or one key of a keyed field. Two rows of a node are equal only if its data is equal.
  */
 import { Map as ImmutableMap } from "immutable";
-import { cached } from "../../../base/maps.ts";
 import type { Engine } from "../../../engine/engine.ts";
 import { isPlainMap } from "../../../engine/split/split.ts";
 import type { Id } from "../../../spec/values/ids.ts";
@@ -124,7 +123,7 @@ export class RowLayout {
   }
 
   afterStep(column: Column): Column {
-    return cached(this.#afterStep, column, () => ({ ...column, isAfter: true }));
+    return this.#afterStep.getOrInsertComputed(column, () => ({ ...column, isAfter: true }));
   }
 
   amountsIn(state: Int32Array): number[] {
@@ -168,7 +167,9 @@ export class RowLayout {
 
   /** Returns the values of a field's columns, if the field has the value with this id. */
   valuesOf({ field, isKeyed }: StoredField, id: number): readonly number[] {
-    return isKeyed ? cached(this.#entries[field.index], id, () => this.#entriesOf(field, id)) : [id];
+    return isKeyed
+      ? this.#entries[field.index].getOrInsertComputed(id, () => this.#entriesOf(field, id))
+      : [id];
   }
 
   #entriesOf(field: Field, id: number): number[] {
@@ -204,7 +205,7 @@ export class RowLayout {
   #idOf({ field, isKeyed, columns }: StoredField, row: readonly number[]): number {
     if (!isKeyed) return row[columns[0].offset];
     const values = columns.map(({ offset }) => row[offset]);
-    return cached(this.#maps[field.index], values.join(), () => this.#mapOf(field, values));
+    return this.#maps[field.index].getOrInsertComputed(values.join(), () => this.#mapOf(field, values));
   }
 
   #mapOf({ variable, keys, kind }: Field, values: readonly number[]): number {

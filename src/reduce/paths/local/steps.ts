@@ -1,6 +1,5 @@
 /** The calls of all nodes and their messages. It gets the effects of a call from effects.ts, and makes outcomes of them. */
 
-import { addTo } from "../../../base/maps.ts";
 import type { Instance } from "../../../engine/evaluation/instances.ts";
 import type { RenamedInstances } from "../../../engine/symmetry/renamings.ts";
 import { ABSENT, PairMap } from "../../sets/tables.ts";
@@ -153,7 +152,7 @@ export class LocalSteps {
       const { slot, operand } = engine.parts.operations.wordsOf(code);
       const history = nodes.at(slot);
       if (history === undefined) sends.push(this.messageOn(slot, operand));
-      else addTo(appends, history, code);
+      else appends.getOrInsert(history, []).push(code);
     }
     const updates = cellWrites.size === 0 ? [] : [this.#updates.ofCells(reads, cellWrites, exempt)];
     for (const [history, codes] of appends) updates.push(this.#updates.ofHistory(history, codes, exempt));

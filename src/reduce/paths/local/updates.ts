@@ -3,7 +3,6 @@
  * like any message. A real behaviour is the one in which each update arrives at once, and only once.
  */
 
-import { cached } from "../../../base/maps.ts";
 import type { Renaming } from "../../../engine/symmetry/renamings.ts";
 import { Unfit } from "../obstacles.ts";
 import type { DecomposedModel } from "../subject.ts";
@@ -127,7 +126,7 @@ export class Updates {
   }
 
   #update({ index: node }: LocalNode, key: string, evaluate: Evaluate<LocalCallResult>): LocalMessage {
-    return cached(this.#known, `${node} ${key}`, () => {
+    return this.#known.getOrInsertComputed(`${node} ${key}`, () => {
       const message: LocalMessage = { id: this.#messages.length, node, link: -1, part: -1, calls: [] };
       message.calls.push({ node, action: UPDATE, message, root: new TreeBranch(), evaluate });
       this.#messages.push(message);

@@ -5,7 +5,6 @@
  * That needs equivariance (equivariance.ts): the renamed step must be a budgeted step of the renamed class, which names its node.
  */
 
-import { cached } from "../../../base/maps.ts";
 import type { Engine } from "../../../engine/engine.ts";
 import { equalWords } from "../../../engine/parts/words.ts";
 import { Renaming } from "../../../engine/symmetry/renamings.ts";
@@ -76,7 +75,7 @@ export class CaseSymmetry {
   }
 
   #cachedImagesOf(budgeted: BudgetedStep): readonly BudgetedStep[] {
-    return cached(this.#images, budgeted, () => this.#imagesOf(dataOf(budgeted)));
+    return this.#images.getOrInsertComputed(budgeted, () => this.#imagesOf(dataOf(budgeted)));
   }
 
   /** Renamings that agree on the ids of a budgeted step give the same image. */
@@ -88,7 +87,7 @@ export class CaseSymmetry {
     });
     const known = new Map<string, BudgetedStep>();
     return this.#renamings.map((renaming) =>
-      cached(known, [...names].map((name) => renaming.to[name]).join(), () =>
+      known.getOrInsertComputed([...names].map((name) => renaming.to[name]).join(), () =>
         this.#imageOf(budgeted, renaming),
       ),
     );

@@ -3,7 +3,6 @@
  * as `Timeout(n1)`, with the two nodes exchanged in its input and in its result. That needs equivariance (equivariance.ts).
  */
 
-import { cached } from "../../../base/maps.ts";
 import type { Engine } from "../../../engine/engine.ts";
 import type { ScalarsetMembers } from "../../../engine/symmetry/permutation.ts";
 import { Renaming } from "../../../engine/symmetry/renamings.ts";
@@ -91,7 +90,7 @@ export class ColumnRenamings {
   of(to: Int32Array): RenamingPair {
     const { layout } = this;
     const rank = this.names.rank(to);
-    return cached(this.#byRank, rank, () => {
+    return this.#byRank.getOrInsertComputed(rank, () => {
       const renaming = new Renaming(layout.engine.model, this.names, { rank, to });
       return {
         forth: new RenamedColumns(layout, renaming),

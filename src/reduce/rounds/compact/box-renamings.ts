@@ -1,7 +1,6 @@
 /** Renames the nodes in local states and boxes. All nodes must be interchangeable. */
 
 import { assert } from "../../../base/assert.ts";
-import { cached } from "../../../base/maps.ts";
 import { Renaming } from "../../../engine/symmetry/renamings.ts";
 import type { BoxSpace } from "../../sets/box-space.ts";
 import { FIRST_NODE } from "../../sets/components.ts";
@@ -35,7 +34,7 @@ export class BoxRenamings {
     const to = parts.names.positionOf.slice();
     for (const [position, node] of nodes.entries()) to[this.#names[node]] = position;
     const rank = parts.names.rank(to);
-    return cached(this.#renamings, rank, () => new Renaming(model, parts.names, { to, rank }));
+    return this.#renamings.getOrInsertComputed(rank, () => new Renaming(model, parts.names, { to, rank }));
   }
 
   swap(one: number, other: number): Renaming {
@@ -47,7 +46,7 @@ export class BoxRenamings {
    * evaluated for one order of its followers, not for all.
    */
   sortingOf(box: Box): Renaming {
-    return cached(this.#sortings, box[FIRST_NODE], () => {
+    return this.#sortings.getOrInsertComputed(box[FIRST_NODE], () => {
       const keys = this.#keysIn(box[FIRST_NODE]);
       const [first, ...others] = keys.keys();
       return this.ordering([first, ...others.sort((a, b) => keys[a] - keys[b])]);
@@ -64,7 +63,7 @@ export class BoxRenamings {
   box(box: Box, renaming: Renaming): Box {
     if (renaming.rank === 0) return box;
     const { sets } = this.#space;
-    const mappings = cached(this.#mappings, renaming.rank, () =>
+    const mappings = this.#mappings.getOrInsertComputed(renaming.rank, () =>
       box.map((_, component) => sets.mapping(component, (local) => this.local(local, renaming))),
     );
     const renamed = box.slice();

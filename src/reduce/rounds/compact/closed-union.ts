@@ -8,7 +8,6 @@
  */
 
 import { assert } from "../../../base/assert.ts";
-import { cached } from "../../../base/maps.ts";
 import type { Renaming } from "../../../engine/symmetry/renamings.ts";
 import type { BoxSpace } from "../../sets/box-space.ts";
 import { CENTRE, FIRST_NODE } from "../../sets/components.ts";
@@ -127,7 +126,7 @@ export class ClosedUnion {
   /** Returns a choice for each node; null if the box is not anonymous. */
   #choicesOf(box: Box): number[] | null {
     const choices = box.map((set, component) =>
-      cached(this.#choices, set, () => this.#choiceOf(set, component)),
+      this.#choices.getOrInsertComputed(set, () => this.#choiceOf(set, component)),
     );
     return choices.includes(NONE) ? null : choices.slice(FIRST_NODE);
   }

@@ -4,7 +4,6 @@
  * box refutes it.
  */
 
-import { cached } from "../../../base/maps.ts";
 import type { Check } from "../../../engine/properties/check.ts";
 import type { ComponentSlot } from "../../sets/components.ts";
 import { hasField } from "../../sets/field-mask.ts";
@@ -55,7 +54,7 @@ export class Deposed {
   }
 
   #deposingRoundsOf(set: number, cell: ComponentSlot): readonly number[] {
-    return cached(this.#deposingRounds, set, () => {
+    return this.#deposingRounds.getOrInsertComputed(set, () => {
       const { space, clock } = this.#frame;
       const deposed = space.sets.sets
         .list(set)

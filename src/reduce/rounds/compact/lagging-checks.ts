@@ -7,7 +7,6 @@
  * `answerAfterEvent` tests these steps. So the first violation of a behaviour is never disregarded.
  */
 
-import { cached } from "../../../base/maps.ts";
 import type { ObjectionError } from "../../../engine/objections/objection-error.ts";
 import type { Check, CheckInstance } from "../../../engine/properties/check.ts";
 import type { AnswerWithReads, AskedCheck, CheckAnswer } from "../../../engine/properties/checks.ts";
@@ -110,7 +109,7 @@ export class LaggingChecks {
     for (;;) {
       const { size } = ownReads;
       const all = this.#placementsFor(inquiry, [...ownReads], states).map((placement) =>
-        cached(known, [...placement].join(), () =>
+        known.getOrInsertComputed([...placement].join(), () =>
           states.map((state) => this.#ask(inquiry, this.#placed(state, placement))),
         ),
       );

@@ -1,6 +1,5 @@
 /** Reads the rounds of real states. They only steer a search, so a wrong declaration cannot change a verdict. */
 
-import { cached } from "../../../base/maps.ts";
 import type { Engine } from "../../../engine/engine.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
 import type { ModelSystem } from "../../../walks/model-system.ts";
@@ -24,7 +23,7 @@ export class RealRounds {
   #ofRecord(record: number): number {
     const { model, parts } = this.#engine;
     const { variable, of } = model.roundsDefinition!;
-    return cached(this.#ofRecords, record, () =>
+    return this.#ofRecords.getOrInsertComputed(record, () =>
       numberFrom(() => of(parts.value(variable.kind.ordinal, record))),
     );
   }

@@ -3,7 +3,6 @@
  * record, is new among the states at the same distance. Few states are novel, and they suffice to collect a quorum.
  */
 
-import { cached } from "../../../base/maps.ts";
 import type { Engine } from "../../../engine/engine.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
 import type { WalkStep } from "../../../walks/system.ts";
@@ -110,13 +109,13 @@ export class Stage {
     if (lack < this.leastLack) this.nearest.clear();
     this.leastLack = Math.min(this.leastLack, lack);
     if (lack === this.leastLack && this.nearest.size < NEAREST_MAX)
-      cached(this.nearest, lacks.map(([needed]) => needed).join(), () => reached);
+      this.nearest.getOrInsert(lacks.map(([needed]) => needed).join(), reached);
     return lacks.reduce((sum, [, hints]) => sum + hints, NEEDED_WEIGHT * lack);
   }
 
   #lackOf(slot: number, part: number): readonly [number, number] {
     this.#lacks[slot] ??= new Map();
-    return cached(this.#lacks[slot], part, () => {
+    return this.#lacks[slot].getOrInsertComputed(part, () => {
       const { parts } = this.#engine;
       const { needed, hints } = this.#waypoint.wishes.get(slot)!;
       const found = leavesOf(parts.value(parts.kindAt[slot], part));

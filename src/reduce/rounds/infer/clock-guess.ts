@@ -1,6 +1,6 @@
 /** Guesses the logical clock of a model: a number that the nodes keep, that grows forever, and that their messages carry. */
 
-import { cached, groups } from "../../../base/maps.ts";
+import { groups } from "../../../base/maps.ts";
 import type { Successor } from "../../../engine/step/stepper.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import type { Operation } from "../../../spec/state/made.ts";
@@ -55,7 +55,7 @@ function guessWith(walk: SampleWalk): ClockGuess | null {
     steps.push(step);
     for (const { kind: variable, slot } of step.operations.filter(isOfNode))
       for (const [path, number] of numbersIn(step.parts[slot])) {
-        const { values } = cached(candidates, `${variable.name} ${path}`, () => ({
+        const { values } = candidates.getOrInsertComputed(`${variable.name} ${path}`, () => ({
           variable,
           path,
           values: new Set<number>(),

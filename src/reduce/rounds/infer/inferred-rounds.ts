@@ -1,7 +1,7 @@
 /** A declaration of `m.rounds` that dscheck has guessed. The search completes it (round-fields.ts), and tests it like a written one. */
 
 import { isRecord } from "immutable";
-import { cached, groups } from "../../../base/maps.ts";
+import { groups } from "../../../base/maps.ts";
 import { EvaluationError, messageOf, SpecError } from "../../../spec/errors.ts";
 import { partOf } from "../../../spec/faults/restart.ts";
 import type { RoundsDefinition } from "../../../spec/model/definitions.ts";
@@ -141,7 +141,7 @@ function leadingRole({ variable, path, steps }: ClockGuess): Role | null {
     for (const slot of variable.slots)
       for (const [name, one] of fieldsOf(state[slot])) {
         if (!isControl(one) || roles.get(`${name} ${one}`) === null) continue;
-        const holder = cached(holders, `${name} ${one} ${fieldOf(state[slot], path[0])}`, () => slot);
+        const holder = holders.getOrInsert(`${name} ${one} ${fieldOf(state[slot], path[0])}`, slot);
         roles.set(`${name} ${one}`, holder === slot ? [name, one] : null);
       }
   return [...roles.values()].findLast((role) => role !== null) ?? null;

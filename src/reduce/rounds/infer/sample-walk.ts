@@ -3,7 +3,6 @@
  * its own, so a step stays cheap however many are in flight. It ignores the order of a FIFO network.
  */
 
-import { cached } from "../../../base/maps.ts";
 import { attempted } from "../../../engine/evaluation/attempted.ts";
 import type { Instance } from "../../../engine/evaluation/instances.ts";
 import { type Parts, Stepper, type Successor } from "../../../engine/step/stepper.ts";
@@ -80,7 +79,9 @@ export class SampleWalk {
   }
 
   #act(state: Parts, instance: Instance, work: WalkWorkLimit): Successor | undefined {
-    const chance = cached(this.#chances, instance.action.ordinal, () => this.#random.pick(CHANCES));
+    const chance = this.#chances.getOrInsertComputed(instance.action.ordinal, () =>
+      this.#random.pick(CHANCES),
+    );
     if (!this.#random.chance(chance)) return undefined;
     const { successors } = this.stepper.expandBy(instance, null, state);
     work.noteSteps(successors);

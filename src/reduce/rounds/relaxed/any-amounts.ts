@@ -3,7 +3,6 @@
  * engine sees no read. An outcome that spends also claims its amount (spec/state/budgets.ts).
  */
 
-import { cached } from "../../../base/maps.ts";
 import type { ActionDefinition } from "../../../spec/model/definitions.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import { Scoped } from "../../../spec/scoped.ts";
@@ -44,7 +43,7 @@ export class AnyAmounts {
     for (const { kind: budget } of operations.filter(({ code }) => code === "spend")) {
       const amount = amounts.get(budget);
       if (amount !== undefined && spentOf(budget, operations) > amount)
-        cached(this.overspent, budget, () => new Set<number>()).add(action.ordinal);
+        this.overspent.getOrInsertComputed(budget, () => new Set<number>()).add(action.ordinal);
     }
   }
 

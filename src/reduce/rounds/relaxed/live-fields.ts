@@ -6,7 +6,6 @@
  * This one shows that a follower never reads the `nextIndex` that it has left over as a leader.
  */
 
-import { cached } from "../../../base/maps.ts";
 import { initialPart } from "../../../engine/evaluation/evaluate-spec.ts";
 import type { ActionDefinition, RoundsDefinition } from "../../../spec/model/definitions.ts";
 import {
@@ -107,14 +106,17 @@ export class LiveFields {
   }
 
   #groupOf(record: number): RecordGroup {
-    return cached(this.#groups, record, () => {
+    return this.#groups.getOrInsertComputed(record, () => {
       const lags = this.#frame.clock.ofRecord(record) === LAGGING;
       const values = this.fieldsIn(record, this.control).filter(([, one]) => isControl(one));
-      return cached(this.#relaxation.groups, lags ? "lagging" : JSON.stringify(values.sort()), () => ({
-        read: NO_FIELDS,
-        unknown: lags ? ALL_FIELDS : NO_FIELDS,
-        carried: new Map(),
-      }));
+      return this.#relaxation.groups.getOrInsertComputed(
+        lags ? "lagging" : JSON.stringify(values.sort()),
+        () => ({
+          read: NO_FIELDS,
+          unknown: lags ? ALL_FIELDS : NO_FIELDS,
+          carried: new Map(),
+        }),
+      );
     });
   }
 }

@@ -9,7 +9,6 @@
  */
 
 import { assert } from "../../../base/assert.ts";
-import { cached } from "../../../base/maps.ts";
 import type { Instance } from "../../../engine/evaluation/instances.ts";
 import { isOfMessage } from "../../../engine/parts/operations.ts";
 import { writesOf } from "../../../engine/transitions/action-evaluations.ts";
@@ -195,7 +194,8 @@ export class ActionTests {
     if (this.#read !== fields) this.#testNumberings(one, result);
     else if (!this.#passed.has(patternOf())) this.#testHereOrApart(one, result);
     // The pattern says nothing about a further field that a test has read.
-    if (this.#read === fields) cached(this.#passed, patternOf(), () => new Set<string>()).add(rounds);
+    if (this.#read === fields)
+      this.#passed.getOrInsertComputed(patternOf(), () => new Set<string>()).add(rounds);
   }
 
   #testHereOrApart(one: CallWithRecord, result: Result): void {

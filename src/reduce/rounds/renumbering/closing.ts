@@ -4,7 +4,7 @@
  */
 
 import { assert } from "../../../base/assert.ts";
-import { cached, groups } from "../../../base/maps.ts";
+import { groups } from "../../../base/maps.ts";
 import { EMPTY_LINK } from "../../../engine/parts/part-values.ts";
 import { CENTRE, type ComponentSlot } from "../../sets/components.ts";
 import { ALL_FIELDS, type FieldMask, without } from "../../sets/field-mask.ts";
@@ -104,7 +104,7 @@ export class Closing {
     );
     return {
       box,
-      mappings: cached(this.#mappings, [...numbering].join(), () => this.#mappingsFor(numbering)),
+      mappings: this.#mappings.getOrInsertComputed([...numbering].join(), () => this.#mappingsFor(numbering)),
     };
   }
 
@@ -118,7 +118,7 @@ export class Closing {
   }
 
   #sharesOf(set: number, cell: ComponentSlot): readonly Share[] {
-    return cached(this.#shares, set, () => {
+    return this.#shares.getOrInsertComputed(set, () => {
       const members = this.#sets.sets.list(set);
       const byRounds = groups(members, (local) => this.#roundsIn([local], cell, ALL_FIELDS).join());
       const shares = byRounds.map((group) => this.#shareOf([...group], cell));
@@ -178,7 +178,7 @@ export class Closing {
     const { locals } = this.#sets;
     const results = new Map<number, number>();
     return this.#sets.mapping(component, (local) =>
-      cached(results, local, () => {
+      results.getOrInsertComputed(local, () => {
         this.#frame.space.trees.makeRoom();
         const row = locals.list(local);
         change(row);

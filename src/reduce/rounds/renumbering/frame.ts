@@ -1,6 +1,5 @@
 /** The data that the closing of rounds and all its tests share. */
 
-import { cached } from "../../../base/maps.ts";
 import { attempted } from "../../../engine/evaluation/attempted.ts";
 import type { ObjectionError } from "../../../engine/objections/objection-error.ts";
 import type { RenumberDefinition } from "../../../spec/model/definitions.ts";
@@ -110,7 +109,7 @@ export class RenumberingContext {
   }
 
   keepingOf(record: number): Keeping {
-    return cached(this.#keepings, record, () => {
+    return this.#keepings.getOrInsertComputed(record, () => {
       if (!this.#keepsRound(record)) return { keeps: false, fields: NO_FIELDS };
       const { result, fields } = this.clock.observed(this.definition.keepsRound!, record);
       return { keeps: result === true, fields };

@@ -3,7 +3,6 @@
  * names the innermost field around it. A history's name counts as the field of its value and of its events.
  */
 import { isCollection, isMap, isRecord } from "immutable";
-import { cached } from "../../../base/maps.ts";
 import type { PartStore } from "../../../engine/parts/part-store.ts";
 import type { RenumberDefinition } from "../../../spec/model/definitions.ts";
 import type { StateVariable } from "../../../spec/state/state-variable.ts";
@@ -33,7 +32,7 @@ export class InternedValues {
 
   /** Returns the rounds in ascending order. */
   roundsIn(id: number): readonly number[] {
-    return cached(this.#rounds, id, () => {
+    return this.#rounds.getOrInsertComputed(id, () => {
       const rounds: number[] = [];
       this.#access.replaced(this.#access.decode(id), (round) => {
         rounds.push(round);
@@ -48,7 +47,7 @@ export class InternedValues {
     if (rounds.length === 0) return id;
     const { decode, encode, replaced } = this.#access;
     const replace: Replace = (round) => numbering.get(round) ?? round;
-    return cached(this.#renumbered, `${id} ${rounds.map(replace)}`, () =>
+    return this.#renumbered.getOrInsertComputed(`${id} ${rounds.map(replace)}`, () =>
       encode(replaced(decode(id), replace)),
     );
   }
@@ -105,7 +104,7 @@ export class Occurrences {
   }
 
   history(variable: StateVariable): HistoryValues {
-    return cached(this.#histories, variable, () => {
+    return this.#histories.getOrInsertComputed(variable, () => {
       const isByRound = this.#definition.byRound.includes(variable);
       const isNamed = this.#definition.fields.has(variable.name);
       const inContent: Access["replaced"] = (given, replace) => this.#replaced(given, isNamed, replace);
@@ -147,7 +146,7 @@ export class Occurrences {
   #field(name: string): InternedValues {
     return (
       this.#fields.get(name) ??
-      cached(this.#fields, name, () =>
+      this.#fields.getOrInsertComputed(name, () =>
         this.#ofKind(this.#parts.kinds[this.#records].members, (given, replace) =>
           this.#replaced(given, this.#definition.fields.has(name), replace),
         ),

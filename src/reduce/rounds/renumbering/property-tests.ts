@@ -3,7 +3,6 @@
  * must give the same answer, and read nothing more. That also holds for each round that a lagging node may have.
  */
 
-import { cached } from "../../../base/maps.ts";
 import { readsOrder } from "../../../engine/evaluation/call-frame.ts";
 import { ask } from "../../../engine/evaluation/evaluate-spec.ts";
 import { type ObservedParts, type Read, Recorder } from "../../../engine/evaluation/observe.ts";
@@ -48,7 +47,7 @@ export class PropertyTests {
     const lagging = this.#laggingSlot(asked, reads);
     const rounds = ascending(all.map((round) => (round === LAGGING ? OPEN : round)));
     const { exact, renamed } = this.#patternsOf(asked, first, rounds);
-    if (cached(this.#tested, asked.instance, () => new Set()).has(exact)) return;
+    if (this.#tested.getOrInsertComputed(asked.instance, () => new Set()).has(exact)) return;
     if (renamed !== null && this.#testedRenamed.has(renamed)) return;
     const stored = reads
       .filter(({ slot, side }) => slot === lagging && side === 0)

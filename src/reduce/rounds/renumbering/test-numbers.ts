@@ -4,7 +4,7 @@
  */
 
 import { assert } from "../../../base/assert.ts";
-import { cached, firstByKey } from "../../../base/maps.ts";
+import { firstByKey } from "../../../base/maps.ts";
 import { TESTED_ROUNDS } from "../../../spec/rounds.ts";
 import { ascending, LAGGING, type Numbering, OPEN } from "./numbers.ts";
 
@@ -75,7 +75,7 @@ export class TestNumbers {
   }
 
   #choosePairs(firstCount: number, secondCount: number): readonly (readonly [Choice, Choice])[] {
-    return cached(this.#pairs, `${firstCount} ${secondCount}`, () => {
+    return this.#pairs.getOrInsertComputed(`${firstCount} ${secondCount}`, () => {
       const pairs: [Choice, Choice][] = [];
       const widePairs: [Choice, Choice][] = [];
       for (const second of this.#choose(secondCount, Math.max(TESTED_ROUNDS, firstCount + secondCount))) {
@@ -93,14 +93,14 @@ export class TestNumbers {
   }
 
   #chooseWide(count: number): readonly Choice[] {
-    return cached(this.#wideChoices, count, () => wideChoices(count));
+    return this.#wideChoices.getOrInsertComputed(count, () => wideChoices(count));
   }
 
   /** Returns all ascending lists of `count` numbers from 1 to `limit`. */
   #choose(count: number, limit: number): readonly Choice[] {
     if (count > limit) return [];
     if (count === 0) return [[]];
-    return cached(this.#choices, `${count} ${limit}`, () => [
+    return this.#choices.getOrInsertComputed(`${count} ${limit}`, () => [
       ...this.#choose(count, limit - 1),
       ...this.#choose(count - 1, limit - 1).map((choice) => [...choice, limit]),
     ]);

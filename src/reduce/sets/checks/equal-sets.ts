@@ -6,7 +6,6 @@
  * both states, taken over all its instances. So a walk may skip each part of the box that has no such sorted state.
  */
 
-import { cached } from "../../../base/maps.ts";
 import type { Check } from "../../../engine/properties/check.ts";
 import { Renaming } from "../../../engine/symmetry/renamings.ts";
 import { membersOf } from "../../../spec/values/ids.ts";
@@ -56,8 +55,9 @@ export class EqualSets {
     const fields = model.variables.map((variable) =>
       variable.role === "perNode" ? checks.reads.projectionOf([check], variable.firstSlot).positions : [],
     );
-    const known = cached(this.#keysOfSets, JSON.stringify(fields), () => new Map());
-    const keysOf = (set: number): readonly number[] => cached(known, set, () => this.#keysIn(set, fields));
+    const known = this.#keysOfSets.getOrInsertComputed(JSON.stringify(fields), () => new Map());
+    const keysOf = (set: number): readonly number[] =>
+      known.getOrInsertComputed(set, () => this.#keysIn(set, fields));
     return (part) => classes.every((peers) => canAscend(peers, part, keysOf));
   }
 
@@ -77,7 +77,7 @@ export class EqualSets {
     const [ours, theirs] = [box[one.component], box[other.component]];
     if (sets.sets.lengthOf(ours) !== sets.sets.lengthOf(theirs)) return false;
     const pair = one.name * engine.parts.names.nameCount + other.name;
-    const swap = cached(this.#swaps, pair, () => this.#swapOf(one, other));
+    const swap = this.#swaps.getOrInsertComputed(pair, () => this.#swapOf(one, other));
     const swapped = box.with(one.component, theirs).with(other.component, ours);
     return box.every((set, component) => sets.image(set, swap[component]) === swapped[component]);
   }

@@ -1,6 +1,6 @@
 /** Evaluates invariants, goals, premises and constraints on all states of a box, and records the findings. */
 
-import { cached, groups } from "../../../base/maps.ts";
+import { groups } from "../../../base/maps.ts";
 import type { Check, CheckInstance } from "../../../engine/properties/check.ts";
 import {
   type AnswerWithReads,
@@ -106,7 +106,7 @@ export class StateChecks {
   checkAfterEvent(centre: number, after: Box): void {
     const lagging = this.#readers?.lagging ?? null;
     if (lagging === null) return;
-    const askings = cached(this.#afterEvents, centre, () =>
+    const askings = this.#afterEvents.getOrInsertComputed(centre, () =>
       this.questions
         .filter(({ check }) => lagging.facts.disregarded.has(check))
         .map((question) => this.#askingAfterEvent(question, centre, lagging)),

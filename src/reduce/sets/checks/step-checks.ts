@@ -6,7 +6,6 @@
  * it has failed on a step from a state to itself. So state-checks.ts must have checked the box first.
  */
 
-import { cached } from "../../../base/maps.ts";
 import { equalWords } from "../../../engine/parts/words.ts";
 import { instanceOn } from "../../../engine/properties/check.ts";
 import { FOUND } from "../../../engine/properties/checks.ts";
@@ -57,7 +56,7 @@ export class StepChecks {
     for (const question of concerned.questions) {
       const { check } = question;
       if (!check.active) continue;
-      const tree = cached(concerned.trees, question, () =>
+      const tree = concerned.trees.getOrInsertComputed(question, () =>
         trees.tree((state) => this.#ask(question, effect, state)),
       );
       trees.walk(tree, box, (found) => {

@@ -4,7 +4,6 @@
  * compares the amounts. A budget that the spec reads is compared like any other variable (locality.ts).
  */
 
-import { cached } from "../../../base/maps.ts";
 import type { PartStore } from "../../../engine/parts/part-store.ts";
 import { claimsIn } from "../../../spec/state/budgets.ts";
 import type { BoxSpace } from "../box-space.ts";
@@ -54,7 +53,7 @@ export class BudgetSubsumption {
   }
 
   #amountsIn(centre: number): readonly number[] {
-    return cached(this.#amounts, centre, () => {
+    return this.#amounts.getOrInsertComputed(centre, () => {
       const local = this.#sets.firstOf(centre);
       return this.#cells.map(
         (cell) => this.#parts.value(cell.variable.ordinal, this.#sets.partIn(local, cell)) as number,

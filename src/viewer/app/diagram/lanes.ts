@@ -3,7 +3,6 @@
  * variable; one more lane takes all other steps. The role of a node is guessed from the values of its fields.
  */
 
-import { cached } from "../../../base/maps.ts";
 import type { Itf, TraceStep } from "../../../engine/step/trace.ts";
 import { changesOf, isSetChange, itemTexts, type StateChange } from "../../../report/changes.ts";
 import type { PageHeader, ShownFailure } from "../../../report/formats/page-data.ts";
@@ -117,8 +116,8 @@ export function rolesOf(
       refuted.add(what);
       return;
     }
-    const byNode = cached(fields, what, () => new Map<string, RoleSince[]>());
-    const own = cached(byNode, node, (): RoleSince[] => []);
+    const byNode = fields.getOrInsertComputed(what, () => new Map<string, RoleSince[]>());
+    const own = byNode.getOrInsertComputed(node, (): RoleSince[] => []);
     if (own.at(-1)?.value !== value) own.push({ since, value });
   };
   for (const [at, { state }] of steps.entries())

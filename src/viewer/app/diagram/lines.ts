@@ -4,7 +4,6 @@
  * in flight at the same time get different tracks. A broadcast is one line with a branch for each receiver.
  */
 
-import { cached } from "../../../base/maps.ts";
 import type { TraceStep } from "../../../engine/step/trace.ts";
 import type { MessageCopy, Mutable } from "../../../report/messages.ts";
 import { type Diagram, rowOf } from "./diagram.ts";
@@ -71,7 +70,7 @@ export function linesOf(
     const side = to < from ? -1 : 1;
     const key = JSON.stringify([copy.network, copy.sentAt, from, side, label]);
     const made: Draft = { from, side, track: 0, start, end: start, label, branches: [], waiting: [] };
-    const line = cached(lines, key, () => made);
+    const line = lines.getOrInsert(key, made);
     if (ended === null) line.waiting.push(copy.to);
     else line.branches.push({ copy, fate: fateOf(copy, steps[ended - first], diagram), to, row, place: 0 });
     line.end = Math.max(line.end, row);
@@ -98,7 +97,7 @@ function fateOf(
 function giveTracks(lines: readonly Draft[]): void {
   const busyUntil = new Map<string, number[]>();
   for (const line of lines) {
-    const tracks = cached(busyUntil, `${line.from} ${line.side}`, (): number[] => []);
+    const tracks = busyUntil.getOrInsertComputed(`${line.from} ${line.side}`, (): number[] => []);
     const free = tracks.findIndex((end) => end < line.start);
     line.track = free < 0 ? tracks.length : free;
     tracks[line.track] = line.end;
@@ -112,7 +111,7 @@ function givePlaces(lines: readonly Draft[]): void {
   const isReceipt = ({ branch }: (typeof all)[number]): boolean => branch.copy.receivedAt !== null;
   for (const { from, branch } of [...all.filter(isReceipt), ...all.filter((one) => !isReceipt(one))]) {
     const [start, end] = [Math.min(from, branch.to), Math.max(from, branch.to)];
-    const others = cached(byRow, branch.row, () => []);
+    const others = byRow.getOrInsert(branch.row, []);
     const beside = others.filter((other) => other.from <= end && start <= other.to).map(({ place }) => place);
     while (beside.includes(branch.place)) branch.place++;
     others.push({ from: start, to: end, place: branch.place });

@@ -1,6 +1,5 @@
 /** Labels each message with its type and with the fields that distinguish it from other messages of that type. */
 
-import { addTo } from "../../../base/maps.ts";
 import { truncated } from "../../../base/text/layout.ts";
 import type { Itf } from "../../../engine/step/trace.ts";
 import {
@@ -38,7 +37,7 @@ export function messageLabels(
     const type = fields?.type;
     if (fields === null || typeof type !== "string") return null;
     const key = `${network} ${type}`;
-    addTo(byType, key, fields);
+    byType.getOrInsert(key, []).push(fields);
     return { key, type, fields };
   });
   const labelFields = new Map([...byType].map(([key, messages]) => [key, distinguishingFields(messages)]));

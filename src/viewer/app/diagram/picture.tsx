@@ -1,7 +1,6 @@
 /** Renders the SVG beside the rows: lanes, role bands, message lines, marks, values and labels. */
 
 import { useMemo } from "preact/hooks";
-import { cached } from "../../../base/maps.ts";
 import type { UiState } from "../ui-state.ts";
 import { rowOf } from "./diagram.ts";
 import { valueChange } from "./lanes.ts";
@@ -84,7 +83,7 @@ let context: CanvasRenderingContext2D | null = null;
 
 /** Returns the width of a text in the page's font. `style` is the weight and the size. The result is cached. */
 export function measured(text: string, style: string): number {
-  return cached(widths, style + text, () => {
+  return widths.getOrInsertComputed(style + text, () => {
     context ??= document.createElement("canvas").getContext("2d");
     if (context === null) return 0;
     context.font = `${style} ${getComputedStyle(document.body).fontFamily}`;

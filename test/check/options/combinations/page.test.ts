@@ -2,7 +2,6 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { cached } from "../../../../src/base/maps.ts";
 import {
   type Feature,
   MODEL_KINDS,
@@ -37,7 +36,7 @@ function linesOf(mode: RunMode): string[] {
   const byLimit = new Map<string, string[]>();
   for (const [feature, cell] of Object.entries(TABLE[mode]))
     if (cell.works && cell.limit !== undefined)
-      cached(byLimit, cell.limit, () => []).push(nameOf(feature as Feature));
+      byLimit.getOrInsert(cell.limit, []).push(nameOf(feature as Feature));
   return [...byLimit].map(
     ([limit, names], at) => `| ${at === 0 ? nameOf(mode) : ""} | ${names.join(", ")} | ${limit} |`,
   );

@@ -1,6 +1,5 @@
 /** Checks and expands a box if a delivery leaves its message in the network. Otherwise the search uses expansion.ts. */
 
-import { cached } from "../../../../base/maps.ts";
 import type { Check } from "../../../../engine/properties/check.ts";
 import { failureOfAction } from "../../../../search/finding-names.ts";
 import type { BoxSpace } from "../../../sets/box-space.ts";
@@ -159,7 +158,7 @@ export class LastingExpansion implements Expanding {
   }
 
   #answersIn(round: number): number {
-    return cached(this.#answers, round, () => {
+    return this.#answers.getOrInsertComputed(round, () => {
       const { relaxation, clock } = this.#rounds;
       const answers = [...relaxation!.answers];
       return this.post.listOf(answers.filter((one) => clock.ofMessage(one) === round));

@@ -1,6 +1,5 @@
 /** The steps of one record with lasting messages. They depend on no other node, so each is computed once. */
 
-import { cached } from "../../../../base/maps.ts";
 import { EMPTY_LINK } from "../../../../engine/parts/part-values.ts";
 import { writesOf } from "../../../../engine/transitions/action-evaluations.ts";
 import type { BoxSpace } from "../../../sets/box-space.ts";
@@ -63,7 +62,7 @@ export class Moves {
 
   /** Returns the moves that need no message of the open round. */
   own(local: number): readonly RecordStep[] {
-    return this.#own.get(local) ?? cached(this.#own, local, () => this.#findOwn(local));
+    return this.#own.get(local) ?? this.#own.getOrInsertComputed(local, () => this.#findOwn(local));
   }
 
   receiving(local: number, message: number): readonly RecordStep[] {
@@ -149,7 +148,7 @@ export class Moves {
 
   /** A step property gets states with an empty network, in which no message could be removed. */
   #withoutNetwork(effect: CallEffect): CallEffect {
-    return cached(this.#effects, effect, () => {
+    return this.#effects.getOrInsertComputed(effect, () => {
       const { cellAt } = this.#space.sets.components;
       const writes = writesOf(effect).filter(({ slot }) => cellAt[slot].variable.network === null);
       return { ...effect, steps: Int32Array.from(writes.flatMap(({ slot, code }) => [slot, code])) };

@@ -3,7 +3,7 @@
  * box already has. The other moves are grouped into offers, each of which leads to another box.
  */
 
-import { addTo, groups } from "../../../../base/maps.ts";
+import { groups } from "../../../../base/maps.ts";
 import { grouped } from "../../../../base/text/layout.ts";
 import type { ObjectionError } from "../../../../engine/objections/objection-error.ts";
 import { unfitSteps } from "../../../reduce-off.ts";
@@ -141,7 +141,8 @@ export class NodeClosures {
 
 function reversed(edges: Edges): Edges {
   const back: Edges = new Map();
-  for (const [source, targets] of edges) for (const target of targets) addTo(back, target, source);
+  for (const [source, targets] of edges)
+    for (const target of targets) back.getOrInsert(target, []).push(source);
   return back;
 }
 

@@ -3,7 +3,6 @@
  * message, and an initial record. So the store compares and renames messages like records. All other code gets them apart.
  */
 
-import { cached } from "../../../../base/maps.ts";
 import { locateMessage } from "../../../../spec/state/messages.ts";
 import type { StateVariable } from "../../../../spec/state/state-variable.ts";
 import type { Addressed } from "../../../../spec/state/variables.ts";
@@ -71,7 +70,7 @@ export class Post {
   }
 
   addressOf(message: number): Address {
-    return cached(this.#addresses, message, () => {
+    return this.#addresses.getOrInsertComputed(message, () => {
       const { engine, sets } = this.#space;
       const slot = locateMessage(
         this.#network,
