@@ -29,7 +29,7 @@ const { NEEDED_TO_START } = await import(built("report/shortcuts.js").href);
  * @param {import("../src/index.ts").RecordedCheck} check
  */
 async function objectionsTo({ spec, faults, parameters, properties, deadlock = true }) {
-  const bundled = await bundle(join(ROOT, "specs", spec));
+  using bundled = await bundle(join(ROOT, "specs", spec));
   const request = {
     parameters: { ...parameters, ...faults },
     claim: {
@@ -46,7 +46,6 @@ async function objectionsTo({ spec, faults, parameters, properties, deadlock = t
   };
   const limits = { workers: availableParallelism(), isSearching: () => false };
   const tested = await testInThreads(spec, bundled, request, limits);
-  bundled.dispose();
   if (tested === null) throw new Error("interrupted");
   const { hidden, untested } = tested;
   // A variant with startAfter names its shortcuts as an assumption in any case.

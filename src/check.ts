@@ -5,7 +5,7 @@
  * that a spec which imports this package does not load it.
  */
 
-import { withThreadPoolAwake } from "./base/os/thread-pool.ts";
+import { keepThreadPoolAwake } from "./base/os/thread-pool.ts";
 import type { CheckOptions } from "./check/options/check-options.ts";
 import type { FinishedRun } from "./check/run/in-this-process.ts";
 import type { CheckReport } from "./report/formats/json.ts";
@@ -25,7 +25,8 @@ export type { CheckOptions, CheckReport };
  * }, 60_000);
  */
 export async function check(specFileOrUrl: string | URL, options: CheckOptions = {}): Promise<CheckReport> {
-  return withThreadPoolAwake(async () => (await finishedRun("check", specFileOrUrl, options)).report);
+  using _awake = keepThreadPoolAwake();
+  return (await finishedRun("check", specFileOrUrl, options)).report;
 }
 
 /**
@@ -47,13 +48,12 @@ export async function assertHolds(
   // Test runners show the line at the top of the stack, which must be the caller's.
   const call = new Error();
   Error.captureStackTrace(call, assertHolds);
-  return withThreadPoolAwake(async () => {
-    const { refuseExpect, requirePass } = await import("./check/run/require-pass.ts");
-    refuseExpect(options);
-    const finished = await finishedRun("assertHolds", specFileOrUrl, options);
-    await requirePass(finished, call);
-    return finished.report;
-  });
+  using _awake = keepThreadPoolAwake();
+  const { refuseExpect, requirePass } = await import("./check/run/require-pass.ts");
+  refuseExpect(options);
+  const finished = await finishedRun("assertHolds", specFileOrUrl, options);
+  await requirePass(finished, call);
+  return finished.report;
 }
 
 async function finishedRun(

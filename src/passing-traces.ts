@@ -2,7 +2,7 @@
  * Turns the behaviours of a spec into tests of the user's code. The spec runs in a separate thread, and the user's code
  * in the caller's. As with `check`, the implementation is imported lazily.
  */
-import { withThreadPoolAwake } from "./base/os/thread-pool.ts";
+import { keepThreadPoolAwake } from "./base/os/thread-pool.ts";
 import type {
   FollowOptions,
   FollowResult,
@@ -35,10 +35,9 @@ export async function passingTraces<S = unknown>(
   specFileOrUrl: string | URL,
   options: TraceOptions = {},
 ): Promise<PassingTraces<S>> {
-  return withThreadPoolAwake(async () => {
-    const { collectTraces } = await import("./real-code/trace-tests/collect.ts");
-    return (await collectTraces(specFileOrUrl, options)) as PassingTraces<S>;
-  });
+  using _awake = keepThreadPoolAwake();
+  const { collectTraces } = await import("./real-code/trace-tests/collect.ts");
+  return (await collectTraces(specFileOrUrl, options)) as PassingTraces<S>;
 }
 
 /**
@@ -62,8 +61,7 @@ export async function assertFollows<S = unknown, System = unknown>(
   // Test runners show the line at the top of the stack, which must be the caller's.
   const call = new Error();
   Error.captureStackTrace(call, assertFollows);
-  return withThreadPoolAwake(async () => {
-    const { followTraces } = await import("./real-code/trace-tests/follow/follow.ts");
-    return followTraces(specFileOrUrl, options as FollowOptions, call);
-  });
+  using _awake = keepThreadPoolAwake();
+  const { followTraces } = await import("./real-code/trace-tests/follow/follow.ts");
+  return await followTraces(specFileOrUrl, options as FollowOptions, call);
 }

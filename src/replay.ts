@@ -12,7 +12,7 @@
  * The spec's functions are evaluated in a separate thread. As with `check`, the implementation is imported lazily.
  */
 
-import { withThreadPoolAwake } from "./base/os/thread-pool.ts";
+import { keepThreadPoolAwake } from "./base/os/thread-pool.ts";
 import type { Replay, ReplayOptions, ReplayStep } from "./check/replay/replay-options.ts";
 import type { ReplayedStep, ReplayReport } from "./report/formats/replay-json.ts";
 
@@ -25,8 +25,7 @@ export type { Replay, ReplayedStep, ReplayOptions, ReplayReport, ReplayStep };
  */
 export async function replay(specFileOrUrl: string | URL, options: ReplayOptions): Promise<Replay> {
   const call = new Error();
-  return withThreadPoolAwake(async () => {
-    const { replayFor } = await import("./check/replay/replay-program.ts");
-    return replayFor(specFileOrUrl, options, call);
-  });
+  using _awake = keepThreadPoolAwake();
+  const { replayFor } = await import("./check/replay/replay-program.ts");
+  return await replayFor(specFileOrUrl, options, call);
 }

@@ -7,10 +7,11 @@
  * not know how a search works.
  */
 
+import { disposable } from "../base/disposal.ts";
 import { EXIT, InternalError, writeInternalError, wrongOption } from "../base/errors.ts";
 import { startCache } from "../base/files/start-cache.ts";
 import { exitOnInterrupt } from "../base/os/interrupt.ts";
-import { withThreadPoolAwake } from "../base/os/thread-pool.ts";
+import { keepThreadPoolAwake } from "../base/os/thread-pool.ts";
 import type { CommandArguments } from "../check/command-line/arguments.ts";
 import { jsonText, print, warn } from "../check/command-line/terminal.ts";
 import type { Command } from "../check/options/option-table.ts";
@@ -36,19 +37,12 @@ export async function main(words: readonly string[]): Promise<void> {
  * Like `main`, but returns the exit code, and runs the checks in this process. One process can so run many commands,
  * one at a time, and load the modules only once. The tests of the command use this.
  */
-export function runAndReturn(words: readonly string[]): Promise<number> {
-  return withThreadPoolAwake(() => runInThisProcess(words));
-}
-
-async function runInThisProcess(words: readonly string[]): Promise<number> {
+export async function runAndReturn(words: readonly string[]): Promise<number> {
+  using _awake = keepThreadPoolAwake();
   (await import("../check/run/runner.ts")).checkInThisProcess();
   (await import("../check/notes/note-log.ts")).forgetPrintedNotes();
-  const stopWatching = watchProcess(words);
-  try {
-    return await exitCodeOf(words);
-  } finally {
-    stopWatching();
-  }
+  using _watching = watchProcess(words);
+  return await exitCodeOf(words);
 }
 
 function exitCodeOf(words: readonly string[]): Promise<number> {
@@ -123,8 +117,8 @@ async function reportError(error: unknown, words: readonly string[]): Promise<nu
   return code;
 }
 
-/** Handles signals, and errors that no command catches. Returns a function that removes the handlers of errors. */
-function watchProcess(words: readonly string[]): () => void {
+/** Handles signals, and errors that no command catches. The disposal removes the handlers of errors. */
+function watchProcess(words: readonly string[]): Disposable {
   // Turn signals into a normal exit, so that the exit handlers run and remove the temporary files.
   exitOnInterrupt();
   const ignore = (): void => {};
@@ -142,9 +136,9 @@ function watchProcess(words: readonly string[]): () => void {
   const stuck = (): void =>
     fatal(new InternalError("bug in dscheck: the command waits forever on a promise"));
   process.once("beforeExit", stuck);
-  return () => {
+  return disposable(() => {
     process.stdout.off("error", ignore);
     process.stderr.off("error", ignore);
     process.off("uncaughtException", fatal).off("unhandledRejection", fatal).off("beforeExit", stuck);
-  };
+  });
 }

@@ -10,6 +10,7 @@ import { fileURLToPath } from "node:url";
 import { EXIT, oneLine, UserError } from "../base/errors.ts";
 import { copyToScratch, removeTree } from "../base/files/scratch.ts";
 import { removeDirectory, temporaryDirectory } from "../base/os/temporary-directory.ts";
+import { after } from "../base/os/timers.ts";
 import { hashOf, toolHash } from "../check/load/content-hash.ts";
 import { frameOf, LENGTHS_BYTES, lengthsIn, type SparkFrame } from "./frames.ts";
 import { whyEnded, whyFailed } from "./setup/failures.ts";
@@ -153,9 +154,8 @@ export class SparkDriver {
       const exited = new Promise<void>((resolve) => child.once("exit", () => resolve()));
       if (isDone) this.#socket?.end();
       else child.kill("SIGTERM");
-      const timer = setTimeout(() => process.kill(-pid, "SIGKILL"), END_MS);
+      using _timer = after(END_MS, () => process.kill(-pid, "SIGKILL"));
       await exited;
-      clearTimeout(timer);
     }
     removeDirectory(this.#scratch);
   }

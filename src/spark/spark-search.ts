@@ -9,7 +9,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { EXIT, UserError } from "../base/errors.ts";
 import { writeScratch } from "../base/files/scratch.ts";
-import { removeDirectory, temporaryDirectory } from "../base/os/temporary-directory.ts";
+import { disposableDirectory } from "../base/os/temporary-directory.ts";
 import type { SearchOnce } from "../check/attempts/run-attempts.ts";
 import { locator } from "../check/load/source-map.ts";
 import { SpecThread } from "../check/load/spec-thread.ts";
@@ -99,61 +99,56 @@ export async function searched(
   const began = performance.now();
   const seconds = (): number => (performance.now() - began) / 1000;
   const ask = (await spec.ask) as CheckRequest;
-  const scratch = temporaryDirectory("dscheck-spark");
-  const thread = new SpecThread<typeof import("./coordinator-thread.ts")>(
+  using scratch = disposableDirectory("dscheck-spark");
+  await using thread = new SpecThread<typeof import("./coordinator-thread.ts")>(
     new URL("./coordinator-thread.js", import.meta.url),
   );
-  try {
-    const { loadInfo, parameters, layout, symmetryOff, copies } = await thread.call("open", ask, given);
-    const options = symmetryOff === null ? given : { ...given, plan: { ...given.plan, symmetry: false } };
-    // Warn now, and not only in the report: without symmetry, the search may take days longer.
-    if (symmetryOff !== null) process.stderr.write(`dscheck: ${symmetryOff.message}\n`);
-    onLoaded?.(loadInfo);
-    // A TLA+ spec is pure, and its SYMMETRY is now proved, off, or trusted by the user.
-    const audited = isTla(ask.file) ? null : await auditFirstStates(spec, options, hooks);
-    if (audited !== null && "refusal" in audited) return audited.refusal;
-    const { begunIn } = ask.options;
-    const about = {
-      ...(await searchedSpec(resolve(ask.file), ask.bundle, ask.options)),
-      ...(begunIn && { begunIn }),
-    };
-    const driver = await begun(`dscheck ${ask.file}`);
-    const ownStorage = storageFor(storage, ask.options, options);
-    const release = await releaseWithOtherModel(driver, ownStorage, loadInfo as RunInfo);
-    if (release !== null) {
-      // The storage can be read only through the driver, so the spec has been loaded with the wrong model.
-      const former = Promise.resolve({ ...ask, options: { ...ask.options, begunIn: release } });
-      return await searched(async () => driver, storage, { ...spec, ask: former }, given, hooks);
-    }
-    const bundle = ask.bundle.file;
-    const mentioned = about.environment.map(([name]) => name);
-    const environment = environmentToSend(bundle, mentioned);
-    const files = filesOf(scratch, { parameters, options, bundle, layout, environment }, copies);
-    const askCoordinator = ((name, ...given) => thread.call("ask", name, ...given)) as AskCoordinator;
-    const now = { ...presentSpec(about, ask.bundle), schema: await askCoordinator("schema") };
-    const notebook = new Notebook(about.path);
-    const seen = () => thread.call("seenSoFar");
-    const local = { now, files, ask: askCoordinator, seen, notebook, locator: locator(bundle), notify };
-    const onLevel = (progressed: Progressed): void =>
-      onProgress?.({
-        ...progressOf(progressed),
-        levels: progressed.levels,
-        seconds: seconds(),
-        memoryBytes: process.memoryUsage.rss(),
-        growing: "",
-      });
-    const { found, workers, spark } = await new StorageLock(driver, ownStorage.url, notify).during(() =>
-      searchLocked(driver, ownStorage, local, onLevel),
-    );
-    for (const observation of notebook.observations) onObserved?.(observation);
-    const spent = { seconds: seconds(), peakBytes: process.memoryUsage.rss() };
-    const counted = { ...resultOnCluster(found, { ...options, workers }, spent), spark };
-    const result = audited === null ? counted : withAudit(counted, audited);
-    return outcomeOf(symmetryOff === null ? result : { ...result, symmetryOff }, found.failure);
-  } finally {
-    await thread.end();
-    removeDirectory(scratch);
+  const { loadInfo, parameters, layout, symmetryOff, copies } = await thread.call("open", ask, given);
+  const options = symmetryOff === null ? given : { ...given, plan: { ...given.plan, symmetry: false } };
+  // Warn now, and not only in the report: without symmetry, the search may take days longer.
+  if (symmetryOff !== null) process.stderr.write(`dscheck: ${symmetryOff.message}\n`);
+  onLoaded?.(loadInfo);
+  // A TLA+ spec is pure, and its SYMMETRY is now proved, off, or trusted by the user.
+  const audited = isTla(ask.file) ? null : await auditFirstStates(spec, options, hooks);
+  if (audited !== null && "refusal" in audited) return audited.refusal;
+  const { begunIn } = ask.options;
+  const about = {
+    ...(await searchedSpec(resolve(ask.file), ask.bundle, ask.options)),
+    ...(begunIn && { begunIn }),
+  };
+  const driver = await begun(`dscheck ${ask.file}`);
+  const ownStorage = storageFor(storage, ask.options, options);
+  const release = await releaseWithOtherModel(driver, ownStorage, loadInfo as RunInfo);
+  if (release !== null) {
+    // The storage can be read only through the driver, so the spec has been loaded with the wrong model.
+    const former = Promise.resolve({ ...ask, options: { ...ask.options, begunIn: release } });
+    return await searched(async () => driver, storage, { ...spec, ask: former }, given, hooks);
   }
+  const bundle = ask.bundle.file;
+  const mentioned = about.environment.map(([name]) => name);
+  const environment = environmentToSend(bundle, mentioned);
+  const files = filesOf(scratch.path, { parameters, options, bundle, layout, environment }, copies);
+  const askCoordinator = ((name, ...given) => thread.call("ask", name, ...given)) as AskCoordinator;
+  const now = { ...presentSpec(about, ask.bundle), schema: await askCoordinator("schema") };
+  const notebook = new Notebook(about.path);
+  const seen = () => thread.call("seenSoFar");
+  const local = { now, files, ask: askCoordinator, seen, notebook, locator: locator(bundle), notify };
+  const onLevel = (progressed: Progressed): void =>
+    onProgress?.({
+      ...progressOf(progressed),
+      levels: progressed.levels,
+      seconds: seconds(),
+      memoryBytes: process.memoryUsage.rss(),
+      growing: "",
+    });
+  const { found, workers, spark } = await new StorageLock(driver, ownStorage.url, notify).during(() =>
+    searchLocked(driver, ownStorage, local, onLevel),
+  );
+  for (const observation of notebook.observations) onObserved?.(observation);
+  const spent = { seconds: seconds(), peakBytes: process.memoryUsage.rss() };
+  const counted = { ...resultOnCluster(found, { ...options, workers }, spent), spark };
+  const result = audited === null ? counted : withAudit(counted, audited);
+  return outcomeOf(symmetryOff === null ? result : { ...result, symmetryOff }, found.failure);
 }
 
 async function searchLocked(

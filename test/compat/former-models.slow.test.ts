@@ -25,9 +25,8 @@ const command = install(ROOT, scratch.directory);
 
 beforeAll(async () => {
   // With this record, a pass needs no test of the shortcuts.
-  const bundled = await bundle(join(STORED, "inv-term.ts"));
+  using bundled = await bundle(join(STORED, "inv-term.ts"));
   const record = { "inv-term.ts": { text: sourcesHash(bundled.inputs) } };
-  bundled.dispose();
   writeFileSync(join(command, "../../specs/tested-sources.json"), JSON.stringify(record));
 });
 

@@ -151,7 +151,7 @@ export interface BundledSpec {
 /** Bundles a fixture by its name, or another spec file by its path. */
 export async function bundled(file: string): Promise<BundledSpec> {
   const path = /[\\/]/.test(file) ? file : fileURLToPath(new URL(`../fixtures/${file}.ts`, import.meta.url));
-  const { url, dispose } = await built.bundle(path);
+  const { url, [Symbol.dispose]: dispose } = await built.bundle(path);
   const complete = (options: TestOptions) => searchOptions({ memoryBytesMax: 8192 * MIB, ...options });
   const searchOnce: Search<SearchOutcome> = (options = {}, parameters = {}, hooks = {}) =>
     built.search({ moduleUrl: url, parameters }, complete(options), hooks);

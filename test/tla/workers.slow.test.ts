@@ -28,7 +28,8 @@ P == n[1] + n[2] = 5 ~> n[3] = 1`,
     config: "SPECIFICATION Spec VIEW V INVARIANT I PROPERTY P",
   });
   const [, path] = Object.entries(files).map(([name, text]) => scratch.write(name, text));
-  const { url, dispose } = bundleTla(path!, {});
+  using bundled = bundleTla(path!, {});
+  const { url } = bundled;
   const resultWith = async (workers: number) => {
     const outcome = await search(
       { moduleUrl: url, parameters: { N: 6 } },
@@ -39,7 +40,6 @@ P == n[1] + n[2] = 5 ~> n[3] = 1`,
     return { states, violations };
   };
   const [alone, together] = [await resultWith(1), await resultWith(3)];
-  dispose();
   expect(alone).toMatchObject({
     states: { distinct: 4 ** 6, generated: 2 + 6 * 4 ** 6 },
     violations: [{ property: "I" }, { property: "P" }],

@@ -32,6 +32,12 @@ export function temporaryDirectory(name: string): string {
   }
 }
 
+/** Like `temporaryDirectory`, but the disposal removes the directory. */
+export function disposableDirectory(name: string): Disposable & { readonly path: string } {
+  const path = temporaryDirectory(name);
+  return { path, [Symbol.dispose]: () => removeDirectory(path) };
+}
+
 /** Never throws: failing to remove a temporary file must not lose the result of a search. */
 export function removeDirectory(directory: string): void {
   try {

@@ -5,21 +5,12 @@
  * job in millions stays in the pool's queue while the pool sleeps, and the import waits forever. A later job wakes the pool.
  */
 import { access } from "node:fs";
+import { disposable } from "../disposal.ts";
 
 const WAKE_MS = 1000;
 
-/** Gives the pool a small job every second, until the returned function is called. Does not keep the process alive. */
-export function keepThreadPoolAwake(): () => void {
+/** Gives the pool a small job every second, until the result is disposed. Does not keep the process alive. */
+export function keepThreadPoolAwake(): Disposable {
   const timer = setInterval(() => access(process.execPath, () => {}), WAKE_MS).unref();
-  return () => clearInterval(timer);
-}
-
-/** Keeps the pool awake while `work` runs. This is for calls in a user's process, which must leave no timer behind. */
-export async function withThreadPoolAwake<Result>(work: () => Promise<Result>): Promise<Result> {
-  const stop = keepThreadPoolAwake();
-  try {
-    return await work();
-  } finally {
-    stop();
-  }
+  return disposable(() => clearInterval(timer));
 }

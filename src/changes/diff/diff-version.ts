@@ -56,7 +56,14 @@ export function versionThread(
   /** Calls a function of diff-worker.ts. */
   const call: Thread["call"] = (name, ...given) => labelled(thread.call(name, ...given));
   const check = (...given: Parameters<typeof checked>) => labelled(checked(...given));
-  return { source, label, call, check, notes: log.notes, end: () => thread.end() };
+  return {
+    source,
+    label,
+    call,
+    check,
+    notes: log.notes,
+    [Symbol.asyncDispose]: () => thread[Symbol.asyncDispose](),
+  };
 
   async function checked(
     given: GivenParameters,

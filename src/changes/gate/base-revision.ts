@@ -10,7 +10,7 @@ import { existsSync } from "node:fs";
 import { join, sep } from "node:path";
 import { UserError, wrongOption } from "../../base/errors.ts";
 import { displayPath, pathInside, realPath } from "../../base/os/paths.ts";
-import { removeDirectory, temporaryDirectory } from "../../base/os/temporary-directory.ts";
+import { disposableDirectory } from "../../base/os/temporary-directory.ts";
 import { listed, plural } from "../../base/text/layout.ts";
 import { Checkout } from "../revisions/checkout.ts";
 import { formerPath } from "../revisions/former-path.ts";
@@ -31,7 +31,7 @@ import type { LoadedConfig } from "./load-config.ts";
 import type { CiCheck } from "./recorded-check.ts";
 import { keyOf, type ResultKey } from "./result-cache.ts";
 
-export interface Base {
+export interface Base extends Disposable {
   /** The revision as the user or the CI system named it. */
   readonly revision: string;
   /** The abbreviated commit; null if the base cannot be read, in which case every check counts as changed. */
@@ -45,7 +45,6 @@ export interface Base {
   isUnchanged(check: CiCheck, key: ResultKey): Promise<boolean>;
   /** Whether the base checks the same spec with the same source, whatever the options are. */
   hasSameSource(check: CiCheck, key: ResultKey): Promise<boolean>;
-  dispose(): void;
 }
 
 /** Returns the target branch of the pull request, merge request or merge queue that CI is building; null if there is none. */
@@ -71,7 +70,7 @@ export async function readBase(
       config: null,
       isUnchanged: never,
       hasSameSource: never,
-      dispose() {},
+      [Symbol.dispose]() {},
     };
   };
   // For a name from the CI environment, try the remote branch first, as a local branch may be outdated or missing.
@@ -97,15 +96,14 @@ export async function readBase(
   if (common.kind === "unrelated")
     warn(`HEAD shares no history with ${revision}, so dscheck compares with the last commit of ${revision}`);
   const found = common.kind === "found" ? common.commit : tip;
-  const directory = temporaryDirectory("dscheck-base");
-  const dispose = (): void => removeDirectory(directory);
+  const directory = disposableDirectory("dscheck-base");
   try {
     const top = realPath(repositoryRoot(config.directory)!);
-    const checkout = new Checkout(found, top, directory);
+    const checkout = new Checkout(found, top, directory.path);
     const gone = await goneConfigs(checkout, config.file);
     const file = checkout.find(config.file);
     if (file === null) {
-      dispose();
+      directory[Symbol.dispose]();
       const isNew = `${pathInRepository(config.file, top)} does not exist in ${revision}`;
       if (gone.length === 0) return { ...unknown(isNew), hasNoGate: true };
       return unknown(`${isNew}, and it may replace ${listed(gone)}`);
@@ -125,10 +123,10 @@ export async function readBase(
         inBase: loaded.inBase,
       },
       ...comparisons(renamed.checks, loaded),
-      dispose,
+      [Symbol.dispose]: directory[Symbol.dispose],
     };
   } catch (error) {
-    dispose();
+    directory[Symbol.dispose]();
     if (error instanceof UserError) return unknown(`cannot read ${revision}: ${error.message}`);
     throw error;
   }

@@ -105,20 +105,17 @@ export class CiCheckpoints {
   }
 
   #open(check: CiCheck, named: string, now: PresentSpec): SavedSearch | null {
-    let release = (): void => {};
     try {
+      using opening = new DisposableStack();
       prepareCheckpoint(named);
-      release = lockCheckpoint(named);
+      opening.use(lockCheckpoint(named));
       this.#removeUnusable(check, ownDirectory(named), now);
       const directory = ownDirectory(named);
       if (isEmpty(directory)) this.#upgrade(check, directory, now);
-      return {
-        directory,
-        statesBefore: manifestIn(directory)?.states ?? 0,
-        settle: (result) => this.#settle(directory, result, release),
-      };
+      const statesBefore = manifestIn(directory)?.states ?? 0;
+      const lock = opening.move();
+      return { directory, statesBefore, settle: (result) => this.#settle(directory, result, lock) };
     } catch (error) {
-      release();
       removeIfEmpty(named);
       this.#warn(`${check.name}: starting over without a checkpoint: ${(error as Error).message}`);
       return null;
@@ -133,10 +130,9 @@ export class CiCheckpoints {
     // A check that is expected to stop at a limit needs no checkpoint, because stopping is its final result.
     if (options.expect?.outcome === "stopped") return null;
     // If the spec cannot be bundled, use no checkpoint. Running the check will report the error.
-    const bundled = await bundleSpec(check.path, options.files).catch(() => null);
+    using bundled = await bundleSpec(check.path, options.files).catch(() => null);
     if (bundled === null) return null;
     const now = presentSpec(await searchedSpec(check.path, bundled, options), bundled);
-    bundled.dispose();
     // Use no checkpoint if the spec may read files, because the next run could not tell whether they have changed.
     return now.about.readers.length > 0 ? null : now;
   }
@@ -148,7 +144,7 @@ export class CiCheckpoints {
     removeCheckpoint(directory);
   }
 
-  #settle(directory: string, result: SearchResult | null, release: () => void): number {
+  #settle(directory: string, result: SearchResult | null, lock: DisposableStack): number {
     const isDone = result !== null && isOver(result);
     try {
       if (isDone) removeCheckpoint(directory);
@@ -156,7 +152,7 @@ export class CiCheckpoints {
       this.#warn(`cannot remove the checkpoint in ${displayPath(directory)}: ${(error as Error).message}`);
     }
     const states = isDone ? 0 : (manifestIn(directory)?.states ?? 0);
-    release();
+    lock.dispose();
     removeIfEmpty(this.#root);
     return states;
   }
@@ -201,12 +197,10 @@ export class CiCheckpoints {
 
   async #nameOfBase({ signature }: CiCheck): Promise<string | null> {
     const then = this.#base?.checks.find((check) => check.signature === signature);
-    const bundled = then && (await bundleSpec(then.path, then.files ?? {}).catch(() => null));
+    using bundled = then && (await bundleSpec(then.path, then.files ?? {}).catch(() => null));
     if (!then || !bundled) return null;
     const code = await codeHash(bundled);
-    const environment = environmentHashes(bundled);
-    bundled.dispose();
-    return this.#nameOf(then, { code, environment });
+    return this.#nameOf(then, { code, environment: environmentHashes(bundled) });
   }
 
   #names(start: string): string[] {
@@ -218,7 +212,7 @@ export class CiCheckpoints {
     const [from, to] = [name, own].map((one) => join(this.#root, one)) as [string, string];
     if (existsSync(to) || otherSearches(from).length > 0) return false;
     try {
-      lockCheckpoint(from)();
+      lockCheckpoint(from)[Symbol.dispose]();
       moveDirectory(from, to);
       return true;
     } catch {
@@ -229,12 +223,11 @@ export class CiCheckpoints {
   #remove(name: string, why: string): void {
     const directory = join(this.#root, name);
     try {
-      const release = lockCheckpoint(directory);
+      using _lock = lockCheckpoint(directory);
       const own = ownDirectory(directory);
       if (!isEmpty(own)) this.#warn(why);
       for (const place of otherSearches(directory).length > 0 ? [own] : placesIn(directory))
         removeCheckpoint(place);
-      release();
     } catch {
       // Another process holds the lock or is removing the directory.
     }

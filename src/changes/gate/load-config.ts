@@ -86,29 +86,24 @@ export function readConfig(file: string, secondsMax: number | null = null): Prom
 }
 
 export async function loadConfig(file: string): Promise<LoadedConfig> {
-  const bundled = await bundle(file);
-  try {
-    const module = (await asSpecCall(
-      `the top level of ${displayPath(file)}`,
-      () => import(bundled.url),
-    ).catch((error: unknown) => {
+  using bundled = await bundle(file);
+  const module = (await asSpecCall(`the top level of ${displayPath(file)}`, () => import(bundled.url)).catch(
+    (error: unknown) => {
       const at = bundled.locateError(error);
       const place = at === null ? null : { ...at, file: displayPath(at.file) };
       const where = place === null ? displayPath(file) : `${place.file}:${place.line}`;
       throw new UserError(EXIT.spec, `${where}: cannot load this file: ${describeThrown(error)}`, place);
-    })) as { readonly default?: unknown };
-    const config = module.default;
-    if (!(config instanceof Config))
-      throw new UserError(
-        EXIT.spec,
-        `${displayPath(file)}:1: the default export must be a configuration; write "export default defineConfig({ ... })"`,
-        { file: displayPath(file), line: 1, column: 1 },
-      );
-    const made = bundled.locateError(config.made);
-    return validated(file, config.definition, made?.line ?? 1);
-  } finally {
-    bundled.dispose();
-  }
+    },
+  )) as { readonly default?: unknown };
+  const config = module.default;
+  if (!(config instanceof Config))
+    throw new UserError(
+      EXIT.spec,
+      `${displayPath(file)}:1: the default export must be a configuration; write "export default defineConfig({ ... })"`,
+      { file: displayPath(file), line: 1, column: 1 },
+    );
+  const made = bundled.locateError(config.made);
+  return validated(file, config.definition, made?.line ?? 1);
 }
 
 /** A gate never takes a packaged spec by itself, because it would then pass after the user's file is deleted. */

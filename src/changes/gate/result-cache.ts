@@ -48,31 +48,25 @@ export interface ResultKey {
  * cannot be bundled.
  */
 export async function keyOf(check: CiCheck, root: string): Promise<ResultKey | null> {
-  const bundled = await bundleSpec(check.path, check.files ?? {});
-  try {
-    if (bundled.readers.length > 0) return null;
-    const code = await codeHash(bundled);
-    const decides = {
-      format: FORMATS.ciCache,
-      tool: toolHash(),
-      node: process.versions.node,
-      spec: name(root, check.path),
-      files: bundled.inputs.map((file) => [name(root, file), hashOf(readFileSync(file))]).sort(),
-      bundle: code,
-      environment: keyedHashes(environmentHashes(bundled), code),
-      region: regionalSettings(),
-      parameters: Object.entries({ ...check.parameters, ...check.faults }).sort(([a], [b]) =>
-        a < b ? -1 : 1,
-      ),
-      ...(check.inherited && { inherited: check.inherited }),
-      options: decisiveOptions(check),
-      ...(check.simulate && { budget: [check.maxStates, check.maxSeconds, check.maxMemory] }),
-    };
-    const readsData = bundled.inputs.some(mayReadData) || hasPackages(bundled.file);
-    return { hash: hashOf(JSON.stringify(decides)), readsData };
-  } finally {
-    bundled.dispose();
-  }
+  using bundled = await bundleSpec(check.path, check.files ?? {});
+  if (bundled.readers.length > 0) return null;
+  const code = await codeHash(bundled);
+  const decides = {
+    format: FORMATS.ciCache,
+    tool: toolHash(),
+    node: process.versions.node,
+    spec: name(root, check.path),
+    files: bundled.inputs.map((file) => [name(root, file), hashOf(readFileSync(file))]).sort(),
+    bundle: code,
+    environment: keyedHashes(environmentHashes(bundled), code),
+    region: regionalSettings(),
+    parameters: Object.entries({ ...check.parameters, ...check.faults }).sort(([a], [b]) => (a < b ? -1 : 1)),
+    ...(check.inherited && { inherited: check.inherited }),
+    options: decisiveOptions(check),
+    ...(check.simulate && { budget: [check.maxStates, check.maxSeconds, check.maxMemory] }),
+  };
+  const readsData = bundled.inputs.some(mayReadData) || hasPackages(bundled.file);
+  return { hash: hashOf(JSON.stringify(decides)), readsData };
 }
 
 /** Names a file. The installed dscheck's specs have the same name in the base revision, where they are outside `root`. */

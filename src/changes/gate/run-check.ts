@@ -3,7 +3,7 @@
 import { UserError } from "../../base/errors.ts";
 import { displayPath } from "../../base/os/paths.ts";
 import { shellCommand } from "../../base/os/shell.ts";
-import { TIMER_MS_MAX } from "../../base/os/timers.ts";
+import { after } from "../../base/os/timers.ts";
 import { plural } from "../../base/text/layout.ts";
 import type { Resources } from "../../check/command-line/raw-options.ts";
 import { keyedHashes } from "../../check/load/keyed-hashes.ts";
@@ -126,11 +126,9 @@ async function store({ check, key }: LookedUp, found: ReportInput, { cache }: Ci
 async function untimedRow(looked: LookedUp, options: CiOptions, secondsLeft: number): Promise<CiRow> {
   const { check } = looked;
   const timeUp = new AbortController();
-  const leftMs = 1000 * secondsLeft;
-  const timer = leftMs < TIMER_MS_MAX ? setTimeout(() => timeUp.abort(), leftMs) : undefined;
+  using _timer = after(1000 * secondsLeft, () => timeUp.abort());
   const signal = AbortSignal.any([options.signal, timeUp.signal]);
   const found = await runCheck(check, { ...options, signal }, null);
-  clearTimeout(timer);
   if (found !== null && !signal.aborted && isRepeatable(found)) await store(looked, found, options);
   if (found !== null) return rowFrom(check, found);
   if (options.signal.aborted) return notRun(check, "interrupted");

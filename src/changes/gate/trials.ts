@@ -17,14 +17,13 @@ export async function withTrials<Found>(
   find: (trials: Trials) => Promise<Found>,
 ): Promise<Found | null> {
   const options = checkOptions({ ...optionsOf(check), ...resources }, "program");
-  const bundle = await bundleSpec(check.path, options.files).catch(() => null);
-  if (bundle === null) return null;
   try {
+    using bundle = await bundleSpec(check.path, options.files).catch(() => null);
+    if (bundle === null) return null;
     return await find(
       new Trials({ path: check.path, bundling: Promise.resolve(bundle), options, run }, signal),
     );
   } finally {
-    bundle.dispose();
     // A process that keeps the address space of a search may be unable to start the next check.
     await freeReserved();
   }

@@ -1,6 +1,7 @@
 /** Runs the searches of mutants in a separate thread, and replaces the thread if it hangs or runs out of memory. */
 
 import { interrupted } from "../../base/os/interrupt.ts";
+import { after } from "../../base/os/timers.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, CONTROL_WORDS } from "../../engine/store/memory.ts";
@@ -15,7 +16,11 @@ export type MutantSearch = ReturnType<typeof mutantSearch>;
 
 export function mutantSearch(spec: MutantSpec) {
   let current: { readonly thread: MutantThread; readonly control: Int32Array } | null = null;
-  return { search, placesRun: async () => (await started()).thread.call("placesRun"), end };
+  return {
+    search,
+    placesRun: async () => (await started()).thread.call("placesRun"),
+    [Symbol.asyncDispose]: end,
+  };
 
   /** Searches with a mutant (null: the original spec). Resolves to null if the search ran out of time or memory. */
   async function search(
@@ -24,16 +29,15 @@ export function mutantSearch(spec: MutantSpec) {
     msMax: number | null,
   ): Promise<MutantSearchResult | null> {
     const { thread, control } = await started();
-    let timer: NodeJS.Timeout | undefined;
-    const late = new Promise<null>((resolve) => {
-      if (msMax === null) return;
-      timer = setTimeout(() => {
-        control[CONTROL.interrupt] = STOP.seconds;
-        timer = setTimeout(() => resolve(null), END_MS);
-      }, msMax);
-    });
+    const late = Promise.withResolvers<null>();
+    using timers = new DisposableStack();
+    const stop = (): void => {
+      control[CONTROL.interrupt] = STOP.seconds;
+      timers.use(after(END_MS, () => late.resolve(null)));
+    };
+    if (msMax !== null) timers.use(after(msMax, stop));
     try {
-      const searched = await Promise.race([thread.call("search", mutant, audit), late]);
+      const searched = await Promise.race([thread.call("search", mutant, audit), late.promise]);
       if (searched === null) await end();
       return searched;
     } catch (error) {
@@ -42,15 +46,13 @@ export function mutantSearch(spec: MutantSpec) {
       if (interrupted.aborted || !hasNoMemory) throw error;
       await end();
       return null;
-    } finally {
-      clearTimeout(timer);
     }
   }
 
   async function end(): Promise<void> {
     const thread = current?.thread;
     current = null;
-    await thread?.end();
+    await thread?.[Symbol.asyncDispose]();
   }
 
   async function started(): Promise<NonNullable<typeof current>> {

@@ -5,6 +5,7 @@
  * reproduce the counts of the original spec. Only code that the protocol runs with these parameters is mutated.
  */
 
+import { disposedTogether } from "../../base/disposal.ts";
 import { EXIT, InternalError } from "../../base/errors.ts";
 import { interrupted } from "../../base/os/interrupt.ts";
 import { bundleData } from "../../check/load/bundle.ts";
@@ -71,11 +72,13 @@ export async function mutate(
     },
     mutantCount: all.length,
   };
-  const searches = Array.from({ length: options.search.workers }, () => mutantSearch(spec));
   const tried: TriedMutant[] = [];
   let wanted: readonly number[] = [];
   let notRun = 0;
   try {
+    await using searches = disposedTogether(
+      Array.from({ length: options.search.workers }, () => mutantSearch(spec)),
+    );
     const started = performance.now();
     const original = await unchanged(searches[0], report);
     const msMax = Math.max(TIME_MS_MIN, TIME_FACTOR * (performance.now() - started));
@@ -94,8 +97,6 @@ export async function mutate(
     await Promise.all(searches.map(lane));
   } catch (error) {
     if (!interrupted.aborted) throw error;
-  } finally {
-    await Promise.all(searches.map((search) => search.end()));
   }
   tried.sort((a, b) => a.at - b.at);
   const { generated, distinct, depth } = report.states;

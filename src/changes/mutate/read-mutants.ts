@@ -20,8 +20,7 @@ export type Mutants = Awaited<ReturnType<typeof readMutants>>;
 
 /** Returns all mutants of a spec, and the bundle that contains them. */
 export async function readMutants(path: string) {
-  const original = await bundle(path);
-  original.dispose();
+  using original = await bundle(path);
   const texts = new Map<string, string>();
   const all: PlacedMutant[] = [];
   /** The files that could not be parsed and so were not mutated. */

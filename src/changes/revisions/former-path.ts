@@ -1,6 +1,6 @@
 /** Finds where a file of the working tree was in a commit. Paths are relative to `top`, the root of the working tree. */
 import { join, posix } from "node:path";
-import { removeDirectory, temporaryDirectory } from "../../base/os/temporary-directory.ts";
+import { disposableDirectory } from "../../base/os/temporary-directory.ts";
 import { git, gitOutput } from "./git.ts";
 import { entriesOfIndex, entriesOfTree, entryAt, type GitEntry, recordsOf, SUBMODULE } from "./repository.ts";
 
@@ -84,25 +84,21 @@ function filesBeside(file: string, entries: readonly GitEntry[]): string[] {
 }
 
 function similarAmong(deleted: readonly string[], path: string, commit: string, top: string): string | null {
-  const directory = temporaryDirectory("dscheck-index");
-  try {
-    // With an index of its own, the answer does not depend on what the user has staged.
-    const environment = { GIT_INDEX_FILE: join(directory, "index") };
-    const inIndex = (...words: string[]): string | null =>
-      git(["-c", "core.sparseCheckout=false", "--literal-pathspecs", ...words], top, environment);
-    if (inIndex("read-tree", commit) === null) return null;
-    // Git must look at no other file, because a partial clone would fetch it.
-    const candidates = new Set(deleted);
-    const others = recordsOf(gitOutput(["ls-files", "-z"], top, { environment })).filter(
-      (name) => !candidates.has(name),
-    );
-    const input = others.map((name) => `${name}\0`).join("");
-    gitOutput(["update-index", "--skip-worktree", "-z", "--stdin"], top, { environment, input });
-    if (inIndex("add", "--intent-to-add", "--", path) === null) return null;
-    const options = ["-z", "--find-renames", "--diff-filter=R", "--name-status"];
-    const [, from, to] = inIndex("diff-index", ...options, commit, "--")?.split("\0") ?? [];
-    return to === path ? from : null;
-  } finally {
-    removeDirectory(directory);
-  }
+  using directory = disposableDirectory("dscheck-index");
+  // With an index of its own, the answer does not depend on what the user has staged.
+  const environment = { GIT_INDEX_FILE: join(directory.path, "index") };
+  const inIndex = (...words: string[]): string | null =>
+    git(["-c", "core.sparseCheckout=false", "--literal-pathspecs", ...words], top, environment);
+  if (inIndex("read-tree", commit) === null) return null;
+  // Git must look at no other file, because a partial clone would fetch it.
+  const candidates = new Set(deleted);
+  const others = recordsOf(gitOutput(["ls-files", "-z"], top, { environment })).filter(
+    (name) => !candidates.has(name),
+  );
+  const input = others.map((name) => `${name}\0`).join("");
+  gitOutput(["update-index", "--skip-worktree", "-z", "--stdin"], top, { environment, input });
+  if (inIndex("add", "--intent-to-add", "--", path) === null) return null;
+  const options = ["-z", "--find-renames", "--diff-filter=R", "--name-status"];
+  const [, from, to] = inIndex("diff-index", ...options, commit, "--")?.split("\0") ?? [];
+  return to === path ? from : null;
 }

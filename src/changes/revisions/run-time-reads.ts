@@ -13,7 +13,6 @@ export function mayReadData(file: string): boolean {
 
 /** A program that cannot be bundled never runs. The caller gets that error when it loads the program. */
 export async function mayReadFiles(path: string, files: TlaFiles): Promise<boolean> {
-  const bundled = await bundleSpec(path, files).catch(() => null);
-  bundled?.dispose();
+  using bundled = await bundleSpec(path, files).catch(() => null);
   return bundled !== null && (bundled.readers.length > 0 || bundled.inputs.some(mayReadData));
 }

@@ -3,6 +3,7 @@
  * the run never reports: after a second interrupt, or if its process is killed.
  */
 
+import { every } from "../../base/os/timers.ts";
 import type { SearchHooks } from "../../search/options.ts";
 import type { FoundFailure, Progress } from "../../search/result.ts";
 import { commandFor } from "../options/check-words.ts";
@@ -52,11 +53,11 @@ export class FailureProgress {
    * process kills a child that is silent after an interrupt.
    */
   async repeatedDuring<T>(work: Promise<T>): Promise<T> {
-    const timer = setInterval(this.#report, REPEAT_MS);
-    return work.finally(() => clearInterval(timer));
+    using _timer = every(REPEAT_MS, this.#report);
+    return await work;
   }
 
-  end(): void {
+  [Symbol.dispose](): void {
     this.#hooks.signal?.removeEventListener("abort", this.#report);
   }
 

@@ -4,7 +4,9 @@
  * error becomes a sentence of the explanation. A warning would not do, because warnings can fail a check.
  */
 
+import { onAbort } from "../../base/disposal.ts";
 import { EXIT } from "../../base/errors.ts";
+import { after } from "../../base/os/timers.ts";
 import type {
   EffectDifference,
   StepChange,
@@ -63,22 +65,14 @@ async function compareInThread(
   correct: CorrectVersion,
   signal?: AbortSignal,
 ): Promise<(TraceComparison | null)[]> {
-  const thread = new SpecThread<typeof import("./compare-thread.ts")>(
+  await using thread = new SpecThread<typeof import("./compare-thread.ts")>(
     new URL("./compare-thread.js", import.meta.url),
   );
-  let timer: NodeJS.Timeout | undefined;
-  const timeUp = new Promise<TraceComparison[]>((resolve) => {
-    const failures = violations.map(() => ({ failure: `it took more than ${SECONDS_MAX} s` }));
-    timer = setTimeout(resolve, SECONDS_MAX * 1000, failures);
-  });
-  signal?.addEventListener("abort", thread.interrupt);
-  try {
-    return await Promise.race([thread.call("compare", correct, run, violations), timeUp]);
-  } finally {
-    clearTimeout(timer);
-    signal?.removeEventListener("abort", thread.interrupt);
-    await thread.end();
-  }
+  const timeUp = Promise.withResolvers<TraceComparison[]>();
+  const failures = violations.map(() => ({ failure: `it took more than ${SECONDS_MAX} s` }));
+  using _timer = after(SECONDS_MAX * 1000, () => timeUp.resolve(failures));
+  using _listener = onAbort(signal, thread.interrupt);
+  return await Promise.race([thread.call("compare", correct, run, violations), timeUp.promise]);
 }
 
 /** Returns null after an interrupt, and for a mistake or refusal of the other version: it then cannot be compared. */

@@ -18,6 +18,8 @@ export interface ErrorData {
 }
 
 export function errorData(thrown: unknown): ErrorData {
+  // A clean-up has failed after an error. That first error is the cause, and decides the exit code.
+  if (thrown instanceof SuppressedError) return errorData(thrown.suppressed);
   const error = placedError(thrown) ?? thrown;
   const code = exitCodeOfError(error);
   const message = oneLine(messageOf(error));

@@ -1,6 +1,6 @@
 /**
  * A bundle is a spec and all its imports as one linted module that every worker thread can import. The module is in a
- * temporary directory, which is removed by `dispose`, or at the latest when the process exits.
+ * temporary directory, which is removed at its disposal, or at the latest when the process exits.
  */
 import { existsSync, readFileSync } from "node:fs";
 import { join, sep } from "node:path";
@@ -37,9 +37,8 @@ export interface BundleFile {
   readonly links: readonly ImportEdge[];
 }
 
-export interface Bundle extends BundleFile, Locator {
+export interface Bundle extends BundleFile, Locator, Disposable {
   readonly url: string;
-  readonly dispose: () => void;
 }
 
 /** Returns the first spec location in an error's stack trace, such as `specs/raft.ts:12`; null if there is none. */
@@ -63,39 +62,33 @@ export async function bundle(
 ): Promise<Bundle> {
   const directory = temporaryDirectory("dscheck");
   bundles.set(directory, null);
-  const dispose = (): void => {
-    removeDirectory(directory);
-    bundles.delete(directory);
-  };
-  try {
-    const file = join(directory, "spec.mjs");
-    const metafile = await compile(path, file, texts, entry);
-    // The command of a driver runs in the spec's directory (src/real-code/driver).
-    writeScratch(`${file}.entry`, path);
-    const inputs = filesOf(metafile).filter((input) => !isAddon(input));
-    const text = readFileSync(file, "utf8");
-    // esbuild replaces invalid UTF-8 by U+FFFD. Invalid bytes in a comment are accepted, since esbuild drops comments.
-    if (text.includes("\ufffd")) refuseEncoding(inputs);
-    const own = inputs.filter(isOwn);
-    if (sep === "/" && path.includes("\\") && !own.every((input) => texts.has(input) || existsSync(input)))
-      throw new UserError(
-        EXIT.spec,
-        `${displayPath(path)}: the path contains a backslash, which the compiler treats as /; rename the file or directory`,
-      );
-    const sources = own
-      .filter((input) => /\.[cm]?ts$/i.test(input))
-      .map((input) => texts.get(input) ?? readFileSync(input, "utf8"));
-    const linted = await lintBundle({ file, text, metafile, sources }, rules);
-    const packages = linted.placed.flatMap((input) => packageFolderOf(input) ?? []);
-    recordPackages(file, path, packages);
-    const readers = ownReaders(metafile, linted);
-    const made = openBundle({ file, inputs, readers, links: linksOf(metafile) }, dispose);
-    bundles.set(directory, made);
-    return made;
-  } catch (error) {
-    dispose();
-    throw error;
-  }
+  using building = new DisposableStack();
+  building.defer(() => bundles.delete(directory));
+  building.defer(() => removeDirectory(directory));
+  const file = join(directory, "spec.mjs");
+  const metafile = await compile(path, file, texts, entry);
+  // The command of a driver runs in the spec's directory (src/real-code/driver).
+  writeScratch(`${file}.entry`, path);
+  const inputs = filesOf(metafile).filter((input) => !isAddon(input));
+  const text = readFileSync(file, "utf8");
+  // esbuild replaces invalid UTF-8 by U+FFFD. Invalid bytes in a comment are accepted, since esbuild drops comments.
+  if (text.includes("\ufffd")) refuseEncoding(inputs);
+  const own = inputs.filter(isOwn);
+  if (sep === "/" && path.includes("\\") && !own.every((input) => texts.has(input) || existsSync(input)))
+    throw new UserError(
+      EXIT.spec,
+      `${displayPath(path)}: the path contains a backslash, which the compiler treats as /; rename the file or directory`,
+    );
+  const sources = own
+    .filter((input) => /\.[cm]?ts$/i.test(input))
+    .map((input) => texts.get(input) ?? readFileSync(input, "utf8"));
+  const linted = await lintBundle({ file, text, metafile, sources }, rules);
+  const packages = linted.placed.flatMap((input) => packageFolderOf(input) ?? []);
+  recordPackages(file, path, packages);
+  const readers = ownReaders(metafile, linted);
+  const made = openBundle({ file, inputs, readers, links: linksOf(metafile) }, building.move());
+  bundles.set(directory, made);
+  return made;
 }
 
 const isOwn = (file: string): boolean => packageFolderOf(file) === null;
@@ -116,7 +109,13 @@ export function bundleData({ file, inputs, readers, links }: BundleFile): Bundle
   return { file, inputs, readers, links };
 }
 
-/** Opens a bundle that was made before, perhaps by another thread. */
-export function openBundle(data: BundleFile, dispose: () => void = () => {}): Bundle {
-  return { ...bundleData(data), url: pathToFileURL(data.file).href, dispose, ...locator(data.file) };
+/** Opens a bundle that was made before, perhaps by another thread. It takes over `owned`, such as its directory. */
+export function openBundle(data: BundleFile, owned?: Disposable): Bundle {
+  const url = pathToFileURL(data.file).href;
+  return {
+    ...bundleData(data),
+    url,
+    ...locator(data.file),
+    [Symbol.dispose]: () => owned?.[Symbol.dispose](),
+  };
 }

@@ -18,7 +18,7 @@ import { type Bundle, bundle } from "./bundle.ts";
 import { bundleSpec } from "./bundle-spec.ts";
 import { specPath } from "./spec-path.ts";
 
-export interface LoadedFile {
+export interface LoadedFile extends Disposable {
   readonly spec: Spec;
   /** The spec's path, formatted for display. */
   readonly file: string;
@@ -27,7 +27,6 @@ export interface LoadedFile {
   resolve(given: Readonly<Record<string, ParameterValue>>): Record<string, ParameterValue>;
   /** Builds the model from parameter values that `resolve` returned. */
   readonly instantiate: Spec["instantiate"];
-  dispose(): void;
 }
 
 /** `beforeImport` gets the path of the bundle, and may change that file. */
@@ -42,7 +41,7 @@ export async function loadSpec(
     beforeImport?.(bundled.file);
     return await openSpec(displayPath(path), bundled);
   } catch (error) {
-    bundled.dispose();
+    bundled[Symbol.dispose]();
     throw error;
   }
 }
@@ -74,18 +73,14 @@ export async function openSpec(file: string, bundled: Bundle): Promise<LoadedFil
         throw failure(file, bundled, error, "the spec threw an error while declaring its model");
       }
     },
-    dispose: bundled.dispose,
+    [Symbol.dispose]: bundled[Symbol.dispose],
   };
 }
 
 /** Bundles any file like a spec, and returns its default export. */
 export async function loadDefaultExport(path: string): Promise<unknown> {
-  const bundled = await bundle(path);
-  try {
-    return ((await importModule(displayPath(path), bundled)) as { default?: unknown }).default;
-  } finally {
-    bundled.dispose();
-  }
+  using bundled = await bundle(path);
+  return ((await importModule(displayPath(path), bundled)) as { default?: unknown }).default;
 }
 
 async function importSpec(file: string, bundled: Bundle): Promise<Spec> {

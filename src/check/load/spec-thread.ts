@@ -3,9 +3,11 @@
  * spec function never returns, and an error that the spec throws asynchronously ends only that thread.
  */
 
+import { onAbort } from "../../base/disposal.ts";
 import { EXIT, UserError } from "../../base/errors.ts";
 import { interrupted } from "../../base/os/interrupt.ts";
 import { removeDirectory, temporaryDirectory } from "../../base/os/temporary-directory.ts";
+import { after } from "../../base/os/timers.ts";
 import { CallReader, callMemory } from "../../search/spec-calls.ts";
 import { startJob, type ThreadJob } from "../../search/threads/pool.ts";
 import type { Note } from "../../spec/notes.ts";
@@ -58,7 +60,7 @@ interface Waiter {
  * The thread keeps the process alive only while a caller waits for it. So a test runner can exit after a test that has
  * timed out, and that never ends its thread.
  */
-export class SpecThread<Module> {
+export class SpecThread<Module> implements AsyncDisposable {
   /** Set once the thread has failed, has exited, or was interrupted or ended. */
   #failure: { readonly error: unknown } | null = null;
   #isEnding = false;
@@ -121,15 +123,11 @@ export class SpecThread<Module> {
   }
 
   /** Like `call`, but ends the thread afterwards. */
-  async callOnce<Name extends keyof Module & string>(
+  callOnce<Name extends keyof Module & string>(
     name: Name,
     ...given: Given<Module[Name]>
   ): Promise<Answer<Module[Name]>> {
-    try {
-      return await this.call(name, ...given);
-    } finally {
-      await this.end();
-    }
+    return this.call(name, ...given).finally(() => this[Symbol.asyncDispose]());
   }
 
   /** Like `callOnce`, but the call is interrupted at the time limit or at the signal. */
@@ -138,18 +136,13 @@ export class SpecThread<Module> {
     name: Name,
     ...given: Given<Module[Name]>
   ): Promise<Answer<Module[Name]>> {
-    const timer = setTimeout(this.interrupt, secondsMax * 1000);
-    signal?.addEventListener("abort", this.interrupt);
-    try {
-      return await this.callOnce(name, ...given);
-    } finally {
-      clearTimeout(timer);
-      signal?.removeEventListener("abort", this.interrupt);
-    }
+    using _timer = after(secondsMax * 1000, this.interrupt);
+    using _listener = onAbort(signal, this.interrupt);
+    return await this.callOnce(name, ...given);
   }
 
   /** Gives the thread back to the pool, or terminates it if it is busy. Rejects all pending and later calls. */
-  async end(): Promise<void> {
+  async [Symbol.asyncDispose](): Promise<void> {
     clearInterval(this.#timer);
     interrupted.removeEventListener("abort", this.interrupt);
     this.#isEnding = true;

@@ -8,7 +8,7 @@ import { EXIT, UserError, wrongOption } from "../../base/errors.ts";
 import { writeScratch } from "../../base/files/scratch.ts";
 import { displayPath } from "../../base/os/paths.ts";
 import { statOf } from "../../base/os/stat.ts";
-import { removeDirectory, temporaryDirectory } from "../../base/os/temporary-directory.ts";
+import { disposableDirectory } from "../../base/os/temporary-directory.ts";
 import {
   collectModules,
   configWithin,
@@ -29,11 +29,11 @@ const DATA_URL = new URL("../../../dist/check/load/data-files.js", import.meta.u
 export function bundleTla(path: string, files: TlaFiles): Bundle {
   const sources = sourcesOf(path, files, new Set());
   const paths = sources.map(({ file }) => file);
-  const directory = temporaryDirectory("dscheck");
-  const file = join(directory, "spec.mjs");
+  const directory = disposableDirectory("dscheck");
+  const file = join(directory.path, "spec.mjs");
   // A thread loads this module once for all its jobs, so it must hold no state.
   writeScratch(
-    join(directory, "places.mjs"),
+    join(directory.path, "places.mjs"),
     `import { filesOfBundle } from ${JSON.stringify(DATA_URL)};
 import { specOfTla as specOf } from ${JSON.stringify(SPEC_URL)};
 export const specOfTla = (sources) => specOf({ ...sources, files: sources.files(), messageFields: ${JSON.stringify(files.messageFields)} });
@@ -52,7 +52,7 @@ export const data = () => filesOfBundle(${JSON.stringify(file)}, ${JSON.stringif
   writeScratch(file, lines.join("\n"));
   writeScratch(`${file}.map`, JSON.stringify({ version: 3, sources: [], names: [], mappings: "" }));
   const inputs = [...new Set(paths)].sort();
-  return openBundle({ file, inputs, readers: [], links: [] }, () => removeDirectory(directory));
+  return openBundle({ file, inputs, readers: [], links: [] }, directory);
 }
 
 /** Returns the files that loading the spec reads or looks for. */

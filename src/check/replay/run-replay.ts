@@ -103,55 +103,51 @@ export async function runReplay(
   const files = filesOf(request, options);
   const { inspectorPort } = request;
   const isInspected = inspectorPort !== undefined;
-  const loaded = await loadSpec(request.spec, files, isInspected ? inlineSourceMap : undefined);
-  try {
-    const { spec } = loaded;
-    checkParameters(spec, request);
-    const given = givenParameters(spec, { ...options, inherited: request.inherited ?? [] });
-    const asked = loaded.resolve({ ...request.parameters, ...given });
-    const current = loaded.instantiate(asked);
-    const parameters = parametersForSteps(loaded, asked, current, request);
-    const overridden = Object.entries(given)
-      .filter(([name]) => parameters[name] !== scenarioValue(spec, request, name))
-      .map(([parameter]) => ({
-        parameter,
-        scenario: Object.hasOwn(request.parameters, parameter) ? request.parameters[parameter] : null,
-        used: parameters[parameter],
-      }));
-    const usual = parameters === asked ? current : loaded.instantiate(parameters);
-    const shortcutsOn = shortcutsForScenario((on) => loaded.instantiate(parameters, [], on), usual, request);
-    const instantiate = (): Model => loaded.instantiate(parameters, [], shortcutsOn);
-    const exact = modelForScenario(shortcutsOn.length === 0 ? usual : instantiate(), instantiate, request);
-    useNotation(declaredBy(exact));
-    checkNames(spec, exact, request);
-    // A new version of dscheck may change the variables of a packaged spec, and the user cannot undo that. So allow the
-    // recorded values to differ.
-    const isUpgraded = request.isOfOtherVersion === true && loaded.bundle.inputs.some(isPackaged);
-    const stepsOnly = (request.mayDiffer === true || isUpgraded) && !fitsExactly(exact, request.scenario);
-    const followed = { ...request, scenario: { ...request.scenario, stepsOnly } };
-    const model = stepsOnly ? modelForScenario(instantiate(), instantiate, followed) : exact;
-    noteDeclarations(model, loaded.bundle);
-    const stepper = new Stepper(model);
-    const steps = request.scenario.steps.slice(0, request.lengthWith?.(stepper));
-    const calls = new RealCalls(stepper);
-    const take = () =>
-      takeSteps(stepper, { ...followed, scenario: { ...followed.scenario, steps } }, calls.add);
-    const replayed = isInspected ? muted(take) : take();
-    const applied = { ...options, files, given: { ...options.given, ...files } };
-    // Omit `startAfter`, because its note in a trace is about a search.
-    const { startAfter: _, ...info } = runInfo(loaded, model, parameters, applied);
-    const declared = declaredInSource(info.declared, loaded.bundle);
-    const run = { ...info, declared, command: commandFor(followed, options) };
-    const finished = assembled(run, loaded, model, replayed, followed, overridden);
-    if (isInspected) {
-      const { inspectCalls } = await import("../debug/inspect.ts");
-      const repeated = muted(() => calls.endingIn(finished.ending));
-      await inspectCalls(repeated, stepper, inspectorPort);
-    }
-    return finished;
-  } finally {
-    loaded.dispose();
+  using loaded = await loadSpec(request.spec, files, isInspected ? inlineSourceMap : undefined);
+  const { spec } = loaded;
+  checkParameters(spec, request);
+  const given = givenParameters(spec, { ...options, inherited: request.inherited ?? [] });
+  const asked = loaded.resolve({ ...request.parameters, ...given });
+  const current = loaded.instantiate(asked);
+  const parameters = parametersForSteps(loaded, asked, current, request);
+  const overridden = Object.entries(given)
+    .filter(([name]) => parameters[name] !== scenarioValue(spec, request, name))
+    .map(([parameter]) => ({
+      parameter,
+      scenario: Object.hasOwn(request.parameters, parameter) ? request.parameters[parameter] : null,
+      used: parameters[parameter],
+    }));
+  const usual = parameters === asked ? current : loaded.instantiate(parameters);
+  const shortcutsOn = shortcutsForScenario((on) => loaded.instantiate(parameters, [], on), usual, request);
+  const instantiate = (): Model => loaded.instantiate(parameters, [], shortcutsOn);
+  const exact = modelForScenario(shortcutsOn.length === 0 ? usual : instantiate(), instantiate, request);
+  useNotation(declaredBy(exact));
+  checkNames(spec, exact, request);
+  // A new version of dscheck may change the variables of a packaged spec, and the user cannot undo that. So allow the
+  // recorded values to differ.
+  const isUpgraded = request.isOfOtherVersion === true && loaded.bundle.inputs.some(isPackaged);
+  const stepsOnly = (request.mayDiffer === true || isUpgraded) && !fitsExactly(exact, request.scenario);
+  const followed = { ...request, scenario: { ...request.scenario, stepsOnly } };
+  const model = stepsOnly ? modelForScenario(instantiate(), instantiate, followed) : exact;
+  noteDeclarations(model, loaded.bundle);
+  const stepper = new Stepper(model);
+  const steps = request.scenario.steps.slice(0, request.lengthWith?.(stepper));
+  const calls = new RealCalls(stepper);
+  const take = () =>
+    takeSteps(stepper, { ...followed, scenario: { ...followed.scenario, steps } }, calls.add);
+  const replayed = isInspected ? muted(take) : take();
+  const applied = { ...options, files, given: { ...options.given, ...files } };
+  // Omit `startAfter`, because its note in a trace is about a search.
+  const { startAfter: _, ...info } = runInfo(loaded, model, parameters, applied);
+  const declared = declaredInSource(info.declared, loaded.bundle);
+  const run = { ...info, declared, command: commandFor(followed, options) };
+  const finished = assembled(run, loaded, model, replayed, followed, overridden);
+  if (isInspected) {
+    const { inspectCalls } = await import("../debug/inspect.ts");
+    const repeated = muted(() => calls.endingIn(finished.ending));
+    await inspectCalls(repeated, stepper, inspectorPort);
   }
+  return finished;
 }
 
 /** Returns the configuration, libraries and message fields of a TLA+ spec. The options take precedence over the scenario. */

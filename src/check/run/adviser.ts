@@ -47,7 +47,7 @@ export function adviserFor(
   const signal = interrupt === undefined ? timeUp.signal : AbortSignal.any([interrupt, timeUp.signal]);
   const ignore = new IgnoreAdvice(spec, signal);
   const needs = new NeedsAdvice(spec, signal);
-  return { advising, advised, end };
+  return { advising, advised, [Symbol.asyncDispose]: end };
 
   async function end(): Promise<void> {
     clearTimeout(timer);

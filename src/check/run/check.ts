@@ -57,18 +57,14 @@ export async function runCheck(
   };
   const request = typeRequest(path, options);
   const { checkpoint } = options.search;
-  const release = checkpoint === undefined ? null : await holdCheckpoint(checkpoint);
-  try {
-    const types = new RunningTypeCheck(request, signal);
-    // The compiler takes a few hundred MiB for a moment, so under a low limit the search must not run beside it.
-    if (!hasRoomForReuse(options.search.memoryBytesMax)) await types.compiled;
-    // After `onEnding`, an interrupt may end this process without removing the compiler's files.
-    const all = { ...hooks, ...(onEnding && { onEnding: () => void types.compiled.then(onEnding) }) };
-    const finished = await types.addTo(checkSomewhere(started, path, options, all));
-    return concluded(withWholeTime(finished, began), policyFor(path, options.notePolicy));
-  } finally {
-    release?.();
-  }
+  using _lock = checkpoint === undefined ? null : await holdCheckpoint(checkpoint);
+  const types = new RunningTypeCheck(request, signal);
+  // The compiler takes a few hundred MiB for a moment, so under a low limit the search must not run beside it.
+  if (!hasRoomForReuse(options.search.memoryBytesMax)) await types.compiled;
+  // After `onEnding`, an interrupt may end this process without removing the compiler's files.
+  const all = { ...hooks, ...(onEnding && { onEnding: () => void types.compiled.then(onEnding) }) };
+  const finished = await types.addTo(checkSomewhere(started, path, options, all));
+  return concluded(withWholeTime(finished, began), policyFor(path, options.notePolicy));
 }
 
 /** Each of the three ways leads to `checkHere`, in a child process or in this one. */
@@ -84,17 +80,15 @@ async function checkSomewhere(
 }
 
 /** Locks the checkpoint directory. The parent process holds the lock, as it outlives the child that searches. */
-async function holdCheckpoint({ directory, resume }: CheckpointOptions): Promise<() => void> {
+async function holdCheckpoint({ directory, resume }: CheckpointOptions): Promise<Disposable> {
   const checkpoints = await import("../stored-searches/checkpoints/checkpoints.ts");
   if (resume) checkpoints.checkpointIn(directory);
   else checkpoints.prepareCheckpoint(directory);
   checkpoints.expectOnlyOwnFiles(directory);
-  const unlock = (await import("../stored-searches/checkpoints/checkpoint-lock.ts")).lockCheckpoint(
-    directory,
-  );
-  return () => {
-    // The next search could not tell such files from the user's.
-    orElse(() => checkpoints.removeUnfinished(directory), null);
-    unlock();
-  };
+  const { lockCheckpoint } = await import("../stored-searches/checkpoints/checkpoint-lock.ts");
+  const held = new DisposableStack();
+  held.use(lockCheckpoint(directory));
+  // The next search could not tell such files from the user's.
+  held.defer(() => orElse(() => checkpoints.removeUnfinished(directory), null));
+  return held;
 }

@@ -54,9 +54,9 @@ export async function checkHere(
   const recorder = asked.recordsBranches && new (await import("./branch-recorder.ts")).BranchRecorder();
   const bundling = bundleSpec(path, asked.files, recorder ? [recorder.rule] : [], asked.texts);
   const spec = { file: displayPath(path), bundling, options: asked };
-  const adviser = adviserFor(path, bundling, asked, hooks.signal);
-  const runner = new RowRunner(spec, { path, hooks, searchOnce, advising: adviser.advising });
   try {
+    await using adviser = adviserFor(path, bundling, asked, hooks.signal);
+    await using runner = new RowRunner(spec, { path, hooks, searchOnce, advising: adviser.advising });
     const row = await decidingRow(runner);
     const { options, found, repeating } = row.last;
     // The time of a resumed search includes that of the earlier commands.
@@ -73,11 +73,8 @@ export async function checkHere(
     };
     return withWholeTime(finished, began);
   } finally {
-    await runner.end();
-    await adviser.end();
-    const bundled = await bundling.catch(() => null);
+    using bundled = await bundling.catch(() => null);
     if (bundled !== null) hooks.onRead?.(variablesRead(bundled));
-    bundled?.dispose();
   }
 }
 

@@ -1,5 +1,6 @@
 /** Starts the test of a check's shortcuts, from the main thread. */
 
+import { onAbort } from "../../base/disposal.ts";
 import { EXIT, UserError } from "../../base/errors.ts";
 import { isAddressSpaceLimited } from "../../base/os/address-space.ts";
 import { judgementOf } from "../../report/conclusion.ts";
@@ -69,19 +70,16 @@ export async function testInThreads(
   const bytesMax = memoryBytesMax / (isSearching() ? THREADS_MAX : threadsMax);
   const setup = { file, bundle: bundleData(bundle), bytesMax };
   const thread = newThread();
-  const extra = new ExtraThreads(
+  await using extra = new ExtraThreads(
     () => extraThread(setup),
     () => (isSearching() ? 0 : threadsMax - 1),
   );
-  signal?.addEventListener("abort", thread.interrupt);
+  using _listener = onAbort(signal, thread.interrupt);
   try {
     return await thread.callOnce("test", setup, request, extra.channelName);
   } catch (error) {
     if (error instanceof UserError && error.code === EXIT.interrupted) return null;
     throw error;
-  } finally {
-    signal?.removeEventListener("abort", thread.interrupt);
-    await extra.end();
   }
 }
 
@@ -91,5 +89,8 @@ function newThread(): SpecThread<typeof import("./test-thread.ts")> {
 
 function extraThread(setup: ThreadSetup): ExtraThread {
   const thread = newThread();
-  return { search: (task) => thread.call("search", setup, task), end: () => thread.end() };
+  return {
+    search: (task) => thread.call("search", setup, task),
+    [Symbol.asyncDispose]: () => thread[Symbol.asyncDispose](),
+  };
 }

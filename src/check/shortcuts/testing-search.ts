@@ -7,7 +7,7 @@
 
 import { orElse } from "../../base/errors.ts";
 import { firstByKey } from "../../base/maps.ts";
-import { TIMER_MS_MAX } from "../../base/os/timers.ts";
+import { after } from "../../base/os/timers.ts";
 import type { Objection, SwitchedOffShortcut } from "../../engine/objections/objection.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import type { RunInfo } from "../../report/run-info.ts";
@@ -112,16 +112,8 @@ export class ShortcutTester {
     const { signal } = this.#check;
     if (seconds === null) return this.#test(run, request, signal);
     const timeUp = new AbortController();
-    const timer = setTimeout(() => timeUp.abort(), Math.min(TIMER_MS_MAX, 1000 * seconds));
-    try {
-      return await this.#test(
-        run,
-        request,
-        signal ? AbortSignal.any([signal, timeUp.signal]) : timeUp.signal,
-      );
-    } finally {
-      clearTimeout(timer);
-    }
+    using _timer = after(1000 * seconds, () => timeUp.abort());
+    return await this.#test(run, request, signal ? AbortSignal.any([signal, timeUp.signal]) : timeUp.signal);
   }
 
   readonly #test: RunShortcutTest = async (run, request, stop) => {

@@ -11,6 +11,7 @@
  * that a property holds.
  */
 
+import { onAbort } from "../../base/disposal.ts";
 import { MODEL_OF } from "../../spec/variants/former-models.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import type { RepeatKey } from "../options/repeat-keys.ts";
@@ -34,17 +35,13 @@ export async function simulate(
 ): Promise<FinishedSimulation> {
   const state = new SimulationState(options, seed, hooks, search);
   const startGrace = (): void => void setTimeout(() => state.graceOver.abort(), CONFIRM_GRACE_MS).unref();
-  hooks.signal?.addEventListener("abort", startGrace);
-  try {
-    const repeated = await repeat(state).catch((error) => afterThrow(state, error));
-    if (repeated !== null) return resultOf(state, repeated);
-    return (
-      (await repeatOnFormerModels(state)) ??
-      resultOf(state, await runStages(state).catch((error) => afterThrow(state, error)))
-    );
-  } finally {
-    hooks.signal?.removeEventListener("abort", startGrace);
-  }
+  using _listener = onAbort(hooks.signal, startGrace);
+  const repeated = await repeat(state).catch((error) => afterThrow(state, error));
+  if (repeated !== null) return resultOf(state, repeated);
+  return (
+    (await repeatOnFormerModels(state)) ??
+    resultOf(state, await runStages(state).catch((error) => afterThrow(state, error)))
+  );
 }
 
 /** Runs the stages until one returns an ending. Returns null if the time or the budget of states runs out first. */

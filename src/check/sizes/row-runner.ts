@@ -153,9 +153,9 @@ export class RowRunner {
     await Promise.allSettled([...this.#all.map(({ done }) => done), ...this.#profiles.values()]);
   }
 
-  async end(): Promise<void> {
+  async [Symbol.asyncDispose](): Promise<void> {
     await this.cancelAll();
-    for (const progress of this.#progresses) progress.end();
+    for (const progress of this.#progresses) progress[Symbol.dispose]();
   }
 
   async #runInLane(row: PlannedRow, running: RunningRow): Promise<SearchedRow> {

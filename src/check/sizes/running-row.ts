@@ -9,7 +9,7 @@ export class RunningRow {
   readonly done: Promise<SearchedRow>;
   /** Null if the row has ended before its spec was loaded. */
   readonly loaded: Promise<RunInfo | null>;
-  noteLoaded!: (run: RunInfo | null) => void;
+  readonly noteLoaded: (run: RunInfo | null) => void;
   readonly #cancelling = new AbortController();
   readonly #watchers = new Set<(progress: Progress) => void>();
   readonly #ended: Promise<false>;
@@ -17,9 +17,7 @@ export class RunningRow {
 
   constructor(row: PlannedRow, search: (self: RunningRow) => Promise<SearchedRow>, cancelling?: AbortSignal) {
     this.row = row;
-    this.loaded = new Promise((resolve) => {
-      this.noteLoaded = resolve;
-    });
+    ({ promise: this.loaded, resolve: this.noteLoaded } = Promise.withResolvers<RunInfo | null>());
     if (cancelling?.aborted) this.cancel();
     cancelling?.addEventListener("abort", this.cancel);
     this.done = search(this).finally(() => {
@@ -51,14 +49,13 @@ export class RunningRow {
 
   /** Resolves with true when the progress meets the test, and with false if the row ends first. */
   until(test: (progress: Progress) => boolean): Promise<boolean> {
-    const met = new Promise<true>((resolve) => {
-      const watch = (progress: Progress): void => {
-        if (!test(progress)) return;
-        this.#watchers.delete(watch);
-        resolve(true);
-      };
-      this.#watchers.add(watch);
-    });
-    return Promise.race([met, this.#ended]);
+    const met = Promise.withResolvers<true>();
+    const watch = (progress: Progress): void => {
+      if (!test(progress)) return;
+      this.#watchers.delete(watch);
+      met.resolve(true);
+    };
+    this.#watchers.add(watch);
+    return Promise.race([met.promise, this.#ended]);
   }
 }

@@ -101,7 +101,7 @@ export class Trials {
     if (!(await this.#hasRoom())) return NO_MEMORY;
     const { path, run, bundling } = this.check;
     const hooks = { signal: this.#signal };
-    const progress = new FailureProgress(hooks);
+    using progress = new FailureProgress(hooks);
     try {
       const options = this.#optionsFor(change, limits);
       const { found, loadedInfo } = await reachVerdict(
@@ -116,8 +116,6 @@ export class Trials {
       return { outcome: "answered", answer: { run: loadedInfo, result: found } };
     } catch (error) {
       return gaveUpAt(error);
-    } finally {
-      progress.end();
     }
   }
 

@@ -4,6 +4,8 @@ import { once } from "node:events";
 import { createRequire } from "node:module";
 import { dirname, join, toNamespacedPath } from "node:path";
 import { text } from "node:stream/consumers";
+import { onAbort } from "../../base/disposal.ts";
+import { after } from "../../base/os/timers.ts";
 
 /** The types could not be checked. The message completes "Not checked: ...". */
 export class NotChecked extends Error {
@@ -61,14 +63,13 @@ async function execute(
   cwd: string,
   signal: AbortSignal,
 ): Promise<Execution> {
-  let kill = (): void => {};
-  const timer = setTimeout(() => kill(), SECONDS_MAX * 1000);
   try {
     const env = { ...process.env, ...GO_SETTINGS };
     const child = spawn(program, words, { cwd, env, stdio: ["ignore", "pipe", "pipe"], windowsHide: true });
     await once(child, "spawn");
-    kill = () => void child.kill("SIGKILL");
-    signal.addEventListener("abort", kill);
+    const kill = (): void => void child.kill("SIGKILL");
+    using _timer = after(SECONDS_MAX * 1000, kill);
+    using _listener = onAbort(signal, kill);
     if (signal.aborted) kill();
     const [output, errors] = await Promise.all([
       text(child.stdout),
@@ -78,8 +79,5 @@ async function execute(
     return { output, errors, code: child.exitCode, wasKilled: child.killed && child.exitCode === null };
   } catch (error) {
     throw new NotChecked(`the compiler could not be started: ${(error as Error).message}`);
-  } finally {
-    clearTimeout(timer);
-    signal.removeEventListener("abort", kill);
   }
 }

@@ -8,7 +8,7 @@ import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { orElse } from "../../base/errors.ts";
 import { writeScratch } from "../../base/files/scratch.ts";
-import { removeDirectory, temporaryDirectory } from "../../base/os/temporary-directory.ts";
+import { disposableDirectory } from "../../base/os/temporary-directory.ts";
 import { NotChecked, runCompiler } from "./compiler.ts";
 import { CANARY, type CompilerOutput, parseOutput } from "./diagnostics.ts";
 
@@ -58,15 +58,11 @@ export async function compileProject(
   resolution: Resolution,
   signal: AbortSignal,
 ): Promise<CompilerOutput> {
-  const directory = temporaryDirectory("dscheck-types");
-  try {
-    writeProject(directory, roots, resolution);
-    // More threads would repeat each other's work, and take cores from the search.
-    const words = ["--project", ".", "--pretty", "false", "--singleThreaded", "--listFiles"];
-    return parseOutput(await runCompiler(words, directory, signal), directory);
-  } finally {
-    removeDirectory(directory);
-  }
+  using directory = disposableDirectory("dscheck-types");
+  writeProject(directory.path, roots, resolution);
+  // More threads would repeat each other's work, and take cores from the search.
+  const words = ["--project", ".", "--pretty", "false", "--singleThreaded", "--listFiles"];
+  return parseOutput(await runCompiler(words, directory.path, signal), directory.path);
 }
 
 function writeProject(directory: string, roots: readonly string[], resolution: Resolution): void {

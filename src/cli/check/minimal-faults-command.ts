@@ -157,7 +157,7 @@ async function declaredProperties(
   limits: FaultCounts,
 ): Promise<(budgets: FaultCounts) => readonly DeclaredProperty[]> {
   const { secondsMax, properties } = checkOptions(raw, "command").search;
-  const thread = new SpecThread<typeof import("../../check/minimal-faults/declared-thread.ts")>(
+  await using thread = new SpecThread<typeof import("../../check/minimal-faults/declared-thread.ts")>(
     new URL("../../check/minimal-faults/declared-thread.js", import.meta.url),
     { limits: preparingLimits(secondsMax) },
   );
@@ -167,19 +167,14 @@ async function declaredProperties(
       throw new UserError(error.code, `with ${wordsOf(budgets).join(" ")}: ${error.message}`, error.place);
     });
   const all = new Map<string, ModelProperties>();
-  try {
-    for (const budgets of combinationsOf(limits))
-      all.set(wordsOf(budgets).join(), await declaredWith(budgets));
-    const known = [...all.values()].flatMap(({ names }) => names);
-    const unknown = namesIn(properties).find((name) => !known.includes(name));
-    if (unknown !== undefined) {
-      const flag = isNameList(properties) ? "--property" : "--skip-property";
-      throw wrongOption(
-        `${flag}: for every combination of the faults in --faults, the spec has no property named ${unknown}${didYouMean(unknown, [...new Set(known)])}`,
-      );
-    }
-  } finally {
-    await thread.end();
+  for (const budgets of combinationsOf(limits)) all.set(wordsOf(budgets).join(), await declaredWith(budgets));
+  const known = [...all.values()].flatMap(({ names }) => names);
+  const unknown = namesIn(properties).find((name) => !known.includes(name));
+  if (unknown !== undefined) {
+    const flag = isNameList(properties) ? "--property" : "--skip-property";
+    throw wrongOption(
+      `${flag}: for every combination of the faults in --faults, the spec has no property named ${unknown}${didYouMean(unknown, [...new Set(known)])}`,
+    );
   }
   return (budgets) => all.get(wordsOf(budgets).join())!.checked;
 }

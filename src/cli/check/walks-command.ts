@@ -2,6 +2,7 @@
 import { setTimeout as timeout } from "node:timers/promises";
 import { UserError, wrongOption } from "../../base/errors.ts";
 import { interrupted, interruptible } from "../../base/os/interrupt.ts";
+import { every } from "../../base/os/timers.ts";
 import { plural } from "../../base/text/layout.ts";
 import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { commandFeatures, commandOptions } from "../../check/command-line/raw-options.ts";
@@ -83,13 +84,13 @@ async function writeInThread(
 ): Promise<WrittenWalks> {
   const { options } = request;
   const { memoryBytesMax } = options.search;
-  const thread = new SpecThread<typeof import("../../real-code/trace-tests/generate/walk-files.ts")>(
+  await using thread = new SpecThread<typeof import("../../real-code/trace-tests/generate/walk-files.ts")>(
     new URL("../../real-code/trace-tests/generate/walk-files.js", import.meta.url),
     { limits: { secondsMax: sharedSeconds(options), memoryBytesMax, callSecondsMax: CALL_SECONDS_MAX } },
   );
   const tally = new WalkTally();
   const soFar = (): string => `wrote ${plural(tally.count, "walk")}`;
-  const progress = isQuiet ? undefined : setInterval(() => warn(`${soFar()} so far`), PROGRESS_MS);
+  using _progress = isQuiet ? null : every(PROGRESS_MS, () => warn(`${soFar()} so far`));
   try {
     return await thread.call("writeWalks", request, targets, tally.memory);
   } catch (error) {
@@ -100,9 +101,6 @@ async function writeInThread(
       error.code,
       `${error.message}${remedy}. The command ${soFar()}, and ran no simulation`,
     );
-  } finally {
-    clearInterval(progress);
-    await thread.end();
   }
 }
 

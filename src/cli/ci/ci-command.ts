@@ -126,7 +126,7 @@ async function ci(given: CommandArguments, json: boolean): Promise<number> {
   const found = await runGate(measured, config.scenarios, options);
   const finished = { config, checks: measured, rows: found, options, endsAt, warn };
   const reviewed = gate && (await judgeChange(gate, { ...finished, base: base! }));
-  base?.dispose();
+  base?.[Symbol.dispose]();
   await stopHandlingInterrupts();
   const rows = found.map(advised).map((row) => ({
     ...row,

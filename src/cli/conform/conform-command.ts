@@ -1,13 +1,14 @@
 /** `dscheck conform`: checks logs of a real system against a spec, several logs in parallel. */
 
 import { resolve } from "node:path";
+import { disposedTogether } from "../../base/disposal.ts";
 import { EXIT, UserError, wrongOption } from "../../base/errors.ts";
 import { hasContent } from "../../base/files/outputs.ts";
 import { interruptible, stopHandlingInterrupts } from "../../base/os/interrupt.ts";
 import { displayPath } from "../../base/os/paths.ts";
 import { shellCommand } from "../../base/os/shell.ts";
 import { statOfInput } from "../../base/os/stat.ts";
-import { TIMER_MS_MAX } from "../../base/os/timers.ts";
+import { after } from "../../base/os/timers.ts";
 import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { commandOptions, givenWords } from "../../check/command-line/raw-options.ts";
 import {
@@ -154,17 +155,12 @@ async function judgeAll(
   onNote: OnNote,
 ): Promise<{ info: SubjectInfo; judged: JudgedLog[] }> {
   const { workers, secondsMax } = setup.options.search;
-  const threads = Array.from(
-    { length: Math.min(workers, logs.length) },
-    () =>
-      new SpecThread<typeof import("../../real-code/conform/logs/conform-thread.ts")>(
-        new URL("../../real-code/conform/logs/conform-thread.js", import.meta.url),
-        {
-          onNote,
-          limits: preparingLimits(secondsMax),
-        },
-      ),
-  );
+  const newThread = () =>
+    new SpecThread<typeof import("../../real-code/conform/logs/conform-thread.ts")>(
+      new URL("../../real-code/conform/logs/conform-thread.js", import.meta.url),
+      { onNote, limits: preparingLimits(secondsMax) },
+    );
+  await using threads = disposedTogether(Array.from({ length: Math.min(workers, logs.length) }, newThread));
   const judged: JudgedLog[] = [];
   const waiting = logs.entries();
   try {
@@ -183,20 +179,18 @@ async function judgeAll(
       EXIT.stopped,
       "no verdict: Node.js ran out of memory while checking a log; raise its limit with NODE_OPTIONS=--max-old-space-size=MEGABYTES",
     );
-  } finally {
-    await Promise.all(threads.map((thread) => thread.end()));
   }
 }
 
 /** Adds a timeout to `answer`. The thread cannot enforce --max-seconds if a spec or map function never returns. */
-function inTime(answer: Promise<JudgedLog>, file: string, secondsMax: number | null): Promise<JudgedLog> {
+async function inTime(
+  answer: Promise<JudgedLog>,
+  file: string,
+  secondsMax: number | null,
+): Promise<JudgedLog> {
   if (secondsMax === null) return answer;
   const message = `${file}: no verdict: the check did not stop at the --max-seconds limit; look for an infinite loop in the spec or in the --map file`;
-  return new Promise((done, failed) => {
-    const timer = setTimeout(
-      () => failed(new UserError(EXIT.stopped, message)),
-      Math.min(2000 * secondsMax + GRACE_MS, TIMER_MS_MAX),
-    );
-    answer.then(done, failed).finally(() => clearTimeout(timer));
-  });
+  const { promise: late, reject } = Promise.withResolvers<never>();
+  using _timer = after(2000 * secondsMax + GRACE_MS, () => reject(new UserError(EXIT.stopped, message)));
+  return await Promise.race([answer, late]);
 }

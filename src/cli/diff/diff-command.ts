@@ -1,6 +1,7 @@
 /** `dscheck diff`: compares the verdicts and behaviours of two versions of a spec. */
 
 import { setImmediate } from "node:timers/promises";
+import { disposedTogether } from "../../base/disposal.ts";
 import { EXIT, UserError, wrongOption } from "../../base/errors.ts";
 import { wholeNumber } from "../../base/numbers.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../base/os/interrupt.ts";
@@ -140,49 +141,45 @@ async function compare(
 ): Promise<DiffInput> {
   const started = performance.now();
   const notePolicy = notePolicyIn(given);
-  const threads = sources.map((source) => versionThread(source, { notePolicy }));
+  await using threads = disposedTogether(sources.map((source) => versionThread(source, { notePolicy })));
   const [older, newer] = threads;
-  try {
-    const [oldSide, newSide] = [await declaringSide(older), await declaringSide(newer)];
-    const parameters = sidesParameters(given, oldSide, newSide);
-    const options = {
-      ...resources(given),
-      maxStates: limits.states,
-      deadlock: !given.flags.has("no-deadlock"),
-    };
-    const [oldCheck, newCheck] = await checkVersions(threads, [parameters.old, parameters.new], options);
-    const off = newCheck.run.parameters[SHORTCUTS_OFF] ?? oldCheck.run.parameters[SHORTCUTS_OFF];
-    const settings = new Set(givenTexts(given).map(({ text }) => text));
-    if (off !== undefined) settings.add(`${SHORTCUTS_OFF}=${off}`);
-    const sides = [
-      { ...oldSide, ...oldCheck },
-      { ...newSide, ...newCheck },
-    ] as const;
-    checkObservation(observation, sides);
-    const namesNetworks = [oldCheck, newCheck].some(({ run }) => run.networks.length > 1);
-    const explored = await Promise.all(
-      threads.map((thread) => thread.call("explore", observation, namesNetworks, limits.states)),
-    );
-    checkSeen(explored, [older.label, newer.label]);
-    const [oldSystem, newSystem] = withCommonLabels(explored[0].system, explored[1].system);
-    return {
-      old: { name: older.source.name, ...oldCheck, behaviours: sizeOf(oldSystem) },
-      new: { name: newer.source.name, ...newCheck, behaviours: sizeOf(newSystem) },
-      observe: observation.items,
-      given: [...settings],
-      limits,
-      parameters: parameterChanges(sides),
-      code: codeChanges(oldCheck.code, newCheck.code),
-      gained: await direction(newer, newSystem, oldSystem, limits.pairs),
-      lost: await direction(older, oldSystem, newSystem, limits.pairs),
-      // A note that only the old version has must not fail the change that repairs it.
-      notes: newer.notes.concat(newCheck.run.notes ?? []),
-      notePolicy,
-      seconds: (performance.now() - started) / 1000,
-    };
-  } finally {
-    await Promise.all(threads.map((thread) => thread.end()));
-  }
+  const [oldSide, newSide] = [await declaringSide(older), await declaringSide(newer)];
+  const parameters = sidesParameters(given, oldSide, newSide);
+  const options = {
+    ...resources(given),
+    maxStates: limits.states,
+    deadlock: !given.flags.has("no-deadlock"),
+  };
+  const [oldCheck, newCheck] = await checkVersions(threads, [parameters.old, parameters.new], options);
+  const off = newCheck.run.parameters[SHORTCUTS_OFF] ?? oldCheck.run.parameters[SHORTCUTS_OFF];
+  const settings = new Set(givenTexts(given).map(({ text }) => text));
+  if (off !== undefined) settings.add(`${SHORTCUTS_OFF}=${off}`);
+  const sides = [
+    { ...oldSide, ...oldCheck },
+    { ...newSide, ...newCheck },
+  ] as const;
+  checkObservation(observation, sides);
+  const namesNetworks = [oldCheck, newCheck].some(({ run }) => run.networks.length > 1);
+  const explored = await Promise.all(
+    threads.map((thread) => thread.call("explore", observation, namesNetworks, limits.states)),
+  );
+  checkSeen(explored, [older.label, newer.label]);
+  const [oldSystem, newSystem] = withCommonLabels(explored[0].system, explored[1].system);
+  return {
+    old: { name: older.source.name, ...oldCheck, behaviours: sizeOf(oldSystem) },
+    new: { name: newer.source.name, ...newCheck, behaviours: sizeOf(newSystem) },
+    observe: observation.items,
+    given: [...settings],
+    limits,
+    parameters: parameterChanges(sides),
+    code: codeChanges(oldCheck.code, newCheck.code),
+    gained: await direction(newer, newSystem, oldSystem, limits.pairs),
+    lost: await direction(older, oldSystem, newSystem, limits.pairs),
+    // A note that only the old version has must not fail the change that repairs it.
+    notes: newer.notes.concat(newCheck.run.notes ?? []),
+    notePolicy,
+    seconds: (performance.now() - started) / 1000,
+  };
 }
 
 async function declaringSide({ source, label, call }: VersionThread): Promise<DeclaringSide> {

@@ -25,7 +25,7 @@ export async function exploreCommand(given: CommandArguments, json: boolean): Pr
     "command",
   );
   interruptible();
-  const thread = new SpecThread<typeof import("./explore-thread.ts")>(
+  await using thread = new SpecThread<typeof import("./explore-thread.ts")>(
     new URL("./explore-thread.js", import.meta.url),
     { onNote: new NoteLog().add },
   );
@@ -40,7 +40,6 @@ export async function exploreCommand(given: CommandArguments, json: boolean): Pr
   await thread.untilFailure().catch((error: unknown) => {
     if (!interrupted.aborted) throw error;
   });
-  await thread.end();
   return EXIT.ok;
 }
 

@@ -99,10 +99,10 @@ export async function loadLiveModel(
         text: await scenario(run, session, path, resolve(run.file)),
       }),
       scenarioWith: (path, spec) => scenario(run, session, path, spec),
-      dispose: loaded.dispose,
+      [Symbol.dispose]: loaded[Symbol.dispose],
     };
   } catch (error) {
-    loaded.dispose();
+    loaded[Symbol.dispose]();
     throw error;
   }
 }

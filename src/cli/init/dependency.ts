@@ -9,7 +9,7 @@ import { fileURLToPath } from "node:url";
 import { EXIT, oneLine, orElse, UserError } from "../../base/errors.ts";
 import { copyTree } from "../../base/files/scratch.ts";
 import { pathInside } from "../../base/os/paths.ts";
-import { removeDirectory, temporaryDirectory } from "../../base/os/temporary-directory.ts";
+import { disposableDirectory } from "../../base/os/temporary-directory.ts";
 import { repositoryRoot } from "../../changes/revisions/git.ts";
 import { attempt } from "../../check/command-line/files.ts";
 import { jsonMistake } from "../../report/json-mistake.ts";
@@ -48,34 +48,30 @@ export function ownDependency(): Dependency {
 
 /** Packs the running dscheck into a tarball. Skips npm's scripts, which in a git clone would rebuild dscheck. */
 export function packed(): Buffer {
-  const directory = temporaryDirectory("dscheck-pack");
-  try {
-    const copy = join(directory, "package");
-    copyPackage(copy);
-    const { isMissing, error, status, stderr } = runProgram(
-      "npm",
-      ["pack", "--ignore-scripts", "--loglevel=error"],
-      {
-        cwd: copy,
-        // npm must not wait for a network here.
-        env: {
-          ...process.env,
-          npm_config_offline: "true",
-          npm_config_update_notifier: "false",
-          npm_config_pack_destination: directory,
-        },
-        timeout: PACK_SECONDS_MAX * 1000,
+  using directory = disposableDirectory("dscheck-pack");
+  const copy = join(directory.path, "package");
+  copyPackage(copy);
+  const { isMissing, error, status, stderr } = runProgram(
+    "npm",
+    ["pack", "--ignore-scripts", "--loglevel=error"],
+    {
+      cwd: copy,
+      // npm must not wait for a network here.
+      env: {
+        ...process.env,
+        npm_config_offline: "true",
+        npm_config_update_notifier: "false",
+        npm_config_pack_destination: directory.path,
       },
-    );
-    const name = readdirSync(directory).find((file) => file.endsWith(".tgz"));
-    if (status === 0 && name !== undefined) return readFileSync(join(directory, name));
-    const why = isMissing
-      ? "npm was not found in PATH"
-      : `npm pack failed: ${error?.message ?? oneLine(stderr)}`;
-    throw new UserError(EXIT.system, `cannot copy dscheck into the project: ${why}`);
-  } finally {
-    removeDirectory(directory);
-  }
+      timeout: PACK_SECONDS_MAX * 1000,
+    },
+  );
+  const name = readdirSync(directory.path).find((file) => file.endsWith(".tgz"));
+  if (status === 0 && name !== undefined) return readFileSync(join(directory.path, name));
+  const why = isMissing
+    ? "npm was not found in PATH"
+    : `npm pack failed: ${error?.message ?? oneLine(stderr)}`;
+  throw new UserError(EXIT.system, `cannot copy dscheck into the project: ${why}`);
 }
 
 /** Copies the files of the running dscheck. pnpm installs equal files as hard links, on which `npm pack` fails. */

@@ -23,7 +23,7 @@ export async function replCommand(given: CommandArguments): Promise<number> {
 }
 
 async function converse(beginning: Beginning): Promise<void> {
-  const walk = await beginSession(beginning, printOn);
+  await using walk = await beginSession(beginning, printOn);
   const lines = createInterface({
     input: process.stdin,
     output: process.stdout,
@@ -56,7 +56,6 @@ async function converse(beginning: Beginning): Promise<void> {
     lines.prompt();
   }
   lines.close();
-  await walk.end();
 }
 
 /** Discards the line that is being typed, but leaves it visible on the screen. */

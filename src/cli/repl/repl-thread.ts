@@ -79,7 +79,7 @@ export async function open(beginning: Beginning): Promise<ReplOpening> {
 }
 
 function use(loaded: LoadedModel, path: ChoiceSequence): ReplOpening {
-  model?.dispose();
+  model?.[Symbol.dispose]();
   model = loaded;
   const { run, spec } = loaded;
   const { frontEnd } = loaded.model;

@@ -25,11 +25,11 @@ export async function runScript(beginning: Beginning): Promise<void> {
     } catch (error) {
       const release = error instanceof UserError ? await releaseThatFits(beginning, walk, lines) : null;
       if (release === null) throw error;
-      await walk.end();
+      await walk[Symbol.asyncDispose]();
       walk = await startAgain(beginning, release, lines);
     }
   }
-  await walk.end();
+  await walk[Symbol.asyncDispose]();
 }
 
 async function runLine(walk: ReplSession, line: string, number: number): Promise<boolean> {
@@ -54,15 +54,12 @@ async function releaseThatFits(
 }
 
 async function endsWithStep(beginning: Beginning, lines: readonly string[]): Promise<boolean> {
-  let trial: ReplSession | null = null;
   try {
-    trial = await beginSession(beginning, async () => {});
+    await using trial = await beginSession(beginning, async () => {});
     return await trial.takesAfter(lines.slice(0, -1), lines.at(-1)!);
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     return false;
-  } finally {
-    await trial?.end();
   }
 }
 

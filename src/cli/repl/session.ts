@@ -133,8 +133,8 @@ export class ReplSession {
     return [word === "" && !before.endsWith(".") ? [] : names.filter((name) => name.startsWith(word)), word];
   }
 
-  async end(): Promise<void> {
-    await this.#thread.end();
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.#thread[Symbol.asyncDispose]();
   }
 
   #commandIn(text: string) {
@@ -304,7 +304,7 @@ export class ReplSession {
   /** Replaces a terminated thread, and restores the path if the spec is unchanged. Then throws `error` with a note. */
   async #restart(error: Error): Promise<never> {
     const { path, digest } = this.#here;
-    await this.#thread.end();
+    await this.#thread[Symbol.asyncDispose]();
     this.#thread = startThread();
     this.#opened = await this.#thread.call("open", this.#beginning);
     await this.#moveTo(path);

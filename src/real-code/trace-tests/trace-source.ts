@@ -4,15 +4,21 @@ import type { Missed } from "./api.ts";
 import type { ItfTrace, TraceRequest } from "./transferred.ts";
 import { CALL_SECONDS_MAX } from "./walk-settings.ts";
 
-type Generating = SpecThread<typeof import("./generate/thread.ts")>;
-
-export class TraceSource {
+export class TraceSource implements AsyncDisposable {
   /** Set once `traces` has ended. */
   missed: Missed = { actions: [], goals: [], guards: [] };
-  readonly #thread: Generating;
+  readonly #thread = new SpecThread<typeof import("./generate/thread.ts")>(
+    new URL("./generate/thread.js", import.meta.url),
+    { limits: { callSecondsMax: CALL_SECONDS_MAX } },
+  );
 
-  constructor(thread: Generating) {
-    this.#thread = thread;
+  /** Loads the spec. Call this first. */
+  async open(request: TraceRequest): Promise<void> {
+    await this.#thread.call("open", request);
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.#thread[Symbol.asyncDispose]();
   }
 
   async *traces(): AsyncGenerator<ItfTrace> {
@@ -33,21 +39,5 @@ export class TraceSource {
   /** Follows a trace without some steps, and skips the steps that have needed them. Returns null if the spec fails. */
   without({ guide }: ItfTrace, removed: readonly number[]): Promise<ItfTrace | null> {
     return this.#thread.call("traceWithout", guide, removed);
-  }
-}
-
-/** Loads the spec in a thread, and ends the thread when `use` has ended. */
-export async function withTraceSource<Result>(
-  request: TraceRequest,
-  use: (source: TraceSource) => Promise<Result>,
-): Promise<Result> {
-  const thread: Generating = new SpecThread(new URL("./generate/thread.js", import.meta.url), {
-    limits: { callSecondsMax: CALL_SECONDS_MAX },
-  });
-  try {
-    await thread.call("open", request);
-    return await use(new TraceSource(thread));
-  } finally {
-    await thread.end();
   }
 }

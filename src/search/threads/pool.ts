@@ -153,10 +153,7 @@ class RunningJob implements ThreadJob {
   #thread: Thread | null;
   #isClean = false;
   #isTerminated = false;
-  #settle!: () => void;
-  readonly #settled = new Promise<void>((resolve) => {
-    this.#settle = resolve;
-  });
+  readonly #settled = Promise.withResolvers<void>();
 
   constructor(thread: Thread, listener: JobListener<unknown>) {
     this.#thread = thread;
@@ -172,7 +169,7 @@ class RunningJob implements ThreadJob {
   }
 
   async release(): Promise<void> {
-    await Promise.race([this.#settled, timeout(CLEAN_UP_MS, null, { ref: false })]);
+    await Promise.race([this.#settled.promise, timeout(CLEAN_UP_MS, null, { ref: false })]);
     if (this.#thread === null || !this.#isClean || this.#isTerminated) return this.terminate();
     this.#thread.assign(null);
     pool.idle.add(this.#thread);
@@ -180,7 +177,7 @@ class RunningJob implements ThreadJob {
   }
 
   async discard(): Promise<void> {
-    await this.#settled;
+    await this.#settled.promise;
     // Any other thread exits by itself.
     if (this.#isClean) await this.terminate();
   }
@@ -193,12 +190,12 @@ class RunningJob implements ThreadJob {
   cleanedUp(condition: ThreadCondition): void {
     this.#isClean = condition === "clean";
     pool.hasRetired ||= condition === "retired";
-    this.#settle();
+    this.#settled.resolve();
   }
 
   exited(code: number): void {
     this.#isClean = false;
-    this.#settle();
+    this.#settled.resolve();
     this.listener.onExit(code);
   }
 }

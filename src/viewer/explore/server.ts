@@ -19,14 +19,13 @@ import {
 import type { BackgroundSearch } from "./background-search.ts";
 import type { ExploreSession } from "./session.ts";
 
-export interface LiveModel {
+export interface LiveModel extends Disposable {
   readonly run: ModelAnswer["run"];
   readonly session: ExploreSession;
   readonly search: BackgroundSearch;
   readonly isOutdated: () => boolean;
   /** Formats a path as a scenario file. */
   readonly scenario: (path: ChoiceSequence) => Promise<{ readonly name: string; readonly text: string }>;
-  readonly dispose: () => void;
 }
 
 export interface Backend {
@@ -165,7 +164,7 @@ function apiOf(backend: Backend, first: LiveModel) {
       model = next;
       loading++;
       await old.search.abandon();
-      old.dispose();
+      old[Symbol.dispose]();
       return { status: status(), ...carried };
     } finally {
       isReloading = false;

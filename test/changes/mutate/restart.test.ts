@@ -14,21 +14,16 @@ const { bundle, bundleData } =
 
 test("an error in a state that only a wrong drop from a queue reaches does not count", async () => {
   const file = join(ROOT, "test/fixtures/learned-ignore.ts");
-  const bundled = await bundle(file);
+  using bundled = await bundle(file);
   const parameters = { form: "fails after a wrong drop", learn: true };
-  const thread = mutantSearch({
+  await using thread = mutantSearch({
     file,
     bundle: bundleData(bundled),
     parameters,
     options: DEFAULTS,
     mutantCount: 0,
   });
-  try {
-    // The initial state, the state after sending, and one after each of the three deliveries.
-    const expected = { error: null, isComplete: true, states: { distinct: 5 } };
-    expect(await thread.search(null, false, null)).toMatchObject(expected);
-  } finally {
-    await thread.end();
-    bundled.dispose();
-  }
+  // The initial state, the state after sending, and one after each of the three deliveries.
+  const expected = { error: null, isComplete: true, states: { distinct: 5 } };
+  expect(await thread.search(null, false, null)).toMatchObject(expected);
 });

@@ -38,9 +38,8 @@ function link(path: string, target: string): void {
 /** Returns the rules in the bundle that the old version of a file gives. */
 async function rulesInBase(file = at("lock/spec.ts"), revision = "HEAD"): Promise<string> {
   const { path } = await specAtRevision(file, revision, mkdtempSync(join(scratch.directory, "checkout-")));
-  const bundled = await bundleSpec(path, {});
+  using bundled = await bundleSpec(path, {});
   const { text } = readPrinted(bundled.file);
-  bundled.dispose();
   return [...text.matchAll(/the (\w+) rule/g)].map(([, word]) => word).join();
 }
 

@@ -113,13 +113,9 @@ test.each([
   ["is read despite allowsAny", spec(IN_RANGE, "allowsAny: true,"), 5, null],
   ["changes a step", spec(AT_LIMIT), 5, null],
 ])("the parameter that diff lifts, if it %s", async (_, text, maxTerm, lifted) => {
-  const thread = new built.SpecThread<typeof import("../../../src/changes/diff/diff-worker.ts")>(DIFF);
+  await using thread = new built.SpecThread<typeof import("../../../src/changes/diff/diff-worker.ts")>(DIFF);
   const { parameters } = checkOptions({ set: { maxTerm } }, "program");
-  try {
-    await thread.call("load", scratch.write("repair.ts", text));
-    await thread.call("declare", parameters);
-    expect(await thread.call("parameterOfRounds", parameters, null)).toBe(lifted);
-  } finally {
-    await thread.end();
-  }
+  await thread.call("load", scratch.write("repair.ts", text));
+  await thread.call("declare", parameters);
+  expect(await thread.call("parameterOfRounds", parameters, null)).toBe(lifted);
 });

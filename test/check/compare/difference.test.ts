@@ -13,7 +13,7 @@ import { result, run } from "../../report/results.ts";
 vi.mock("../../../src/check/load/spec-thread.ts", () => ({
   SpecThread: class {
     call = () => Promise.reject(new TypeError("broken"));
-    end = () => Promise.resolve();
+    async [Symbol.asyncDispose](): Promise<void> {}
   },
 }));
 

@@ -24,7 +24,7 @@ test.each([
   const columns = pieces.slice(1).map((_, at) => pieces.slice(0, at + 1).join("").length + 1);
   const recorder = new BranchRecorder();
   const bundled = await bundle(scratch.write("code.js", pieces.join("")), new Map(), [recorder.rule]);
-  onTestFinished(bundled.dispose);
+  onTestFinished(bundled[Symbol.dispose]);
   const { run } = (await import(bundled.url)) as { run: (a: number, b: number) => unknown };
   expect(run(1, 2)).toBe(expected);
   const missed = recorder.branchesOf(bundled).filter(({ hasRun }) => !hasRun);

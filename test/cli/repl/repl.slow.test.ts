@@ -324,7 +324,7 @@ describe("code that never returns", { tags: "costly" }, () => {
       options: checkOptions({}, "command"),
       at: null,
     };
-    const walk = await beginSession(beginning, async (text) => {
+    await using walk = await beginSession(beginning, async (text) => {
       printed += text;
     });
     for (const line of before) await walk.run(line);
@@ -334,7 +334,6 @@ describe("code that never returns", { tags: "costly" }, () => {
     printed = "";
     await walk.run(question);
     expect(printed).toBe(`${answer}\n`);
-    await walk.end();
   });
 });
 

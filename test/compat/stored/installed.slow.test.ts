@@ -24,9 +24,8 @@ const WITH_COMMENT = smallOrLarge(RELEASES.slice(-1), RELEASES);
 
 /** Returns the record of tested sources with the variant added, so that its check does not test the shortcuts. */
 async function recordWithVariant(): Promise<string> {
-  const bundled = await bundle(join(HERE, "spec/variant.ts"));
+  using bundled = await bundle(join(HERE, "spec/variant.ts"));
   const text = sourcesHash(bundled.inputs);
-  bundled.dispose();
   return JSON.stringify({ ...readRecord(), "variant.ts": { text } });
 }
 

@@ -16,9 +16,8 @@ test("the code of every packaged spec is self-contained", async () => {
   expect(specs).toContain(inSpecs("raft.ts"));
   // With one bundle, the shared modules are linted only once.
   const lines = specs.map((file, at) => `export { default as spec${at} } from ${JSON.stringify(file)};`);
-  const { file, dispose } = await bundle(scratch.write("all.ts", lines.join("\n")));
-  const text = readFileSync(file, "utf8");
-  dispose();
+  using bundled = await bundle(scratch.write("all.ts", lines.join("\n")));
+  const text = readFileSync(bundled.file, "utf8");
   expect(/"isSelfContained":(\w+)/.exec(text)?.[1]).toBe("true");
 });
 

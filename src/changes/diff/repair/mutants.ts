@@ -49,11 +49,9 @@ export async function judgeByMutants(
   { bug, repair }: BothChecked,
   edits: EditedChecks,
 ): Promise<MutantsVerdict> {
-  const opened: MutableSpec[] = [];
   try {
-    opened.push(await open(pair.bug, bug));
-    opened.push(await open(pair.repair, repair));
-    const [old, now] = opened;
+    await using old = await open(pair.bug, bug);
+    await using now = await open(pair.repair, repair);
     const comparison = new MutantComparison({
       old,
       now,
@@ -64,8 +62,6 @@ export async function judgeByMutants(
     if ((await now.models()).length > 0) return await judge(comparison, bug.failure!, edits);
   } catch (error) {
     if (!(error instanceof UserError) || error.code === EXIT.interrupted) throw error;
-  } finally {
-    for (const spec of opened) await spec.end();
   }
   // A real library has no mutants, and a spec may not load with them. The text then decides.
   return { weakenings: edits.properties.map(inWords), isUnshown: true };

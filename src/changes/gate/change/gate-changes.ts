@@ -225,8 +225,7 @@ async function outlinesOf(checks: readonly CiCheck[]): Promise<Map<CiCheck, Chec
     const thread = new SpecThread<typeof import("./outline-thread.ts")>(
       new URL("./outline-thread.js", import.meta.url),
     );
-    const timer = setTimeout(thread.interrupt, SECONDS_MAX * 1000);
-    const found = await thread.callOnce("outlinesOf", own).finally(() => clearTimeout(timer));
+    const found = await thread.callInTime({ secondsMax: SECONDS_MAX }, "outlinesOf", own);
     for (const [at, check] of own.entries()) outlines.set(check, found[at]);
   }
   return outlines;

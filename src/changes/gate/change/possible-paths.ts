@@ -47,12 +47,8 @@ export async function placedModules(check: CiCheck): Promise<string[]> {
 }
 
 async function codeIfReading({ path, files = {} }: CiCheck): Promise<SpecCode | null> {
-  const bundled = await bundleSpec(path, files);
-  try {
-    return bundled.readers.length === 0 ? null : codeOf(bundled);
-  } finally {
-    bundled.dispose();
-  }
+  using bundled = await bundleSpec(path, files);
+  return bundled.readers.length === 0 ? null : codeOf(bundled);
 }
 
 function stringOf(node: SyntaxNode): string | null {

@@ -19,7 +19,7 @@ import { countsOf, type MutantCounts, type TriedCounts, violatedBy } from "./cou
 import { changeOfEmptied, changeOfLost, lostMistake } from "./lost-mistake.ts";
 import { untestedProperties } from "./rewritten-rules.ts";
 import { hasSameSearch } from "./same-search.ts";
-import { checksOf, isProbed, type MutantTrial, withTrial } from "./trial.ts";
+import { checksOf, isProbed, type MutantTrial, openTrial } from "./trial.ts";
 import { firstLost, lostBy } from "./whole-checks.ts";
 
 const NO_MODEL = "none of its checks suits mutants";
@@ -59,9 +59,9 @@ function whyNotTried(edited: EditedSpec, run: FinishedChecks): string | null {
 /** Returns the reason if the trial has no result. */
 async function tried(edited: EditedSpec, run: FinishedChecks): Promise<JudgedEdit<TriedCounts> | string> {
   try {
-    return await withTrial(edited, run, async (trial) =>
-      (await trial.comparison.now.models()).length === 0 ? NO_MODEL : judge(trial),
-    );
+    await using owner = new AsyncDisposableStack();
+    const trial = await openTrial(edited, run, owner);
+    return (await trial.comparison.now.models()).length === 0 ? NO_MODEL : await judge(trial);
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     return whyEnded(run) ?? `of this error: ${error.message}`;

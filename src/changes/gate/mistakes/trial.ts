@@ -39,28 +39,26 @@ export function isProbed({ refines }: CiCheck): boolean {
   return refines === undefined;
 }
 
-export async function withTrial<Result>(
+/** `owner` ends the threads of both versions. */
+export async function openTrial(
   edited: EditedSpec,
   run: FinishedChecks,
-  work: (trial: MutantTrial) => Promise<Result>,
-): Promise<Result> {
+  owner: AsyncDisposableStack,
+): Promise<MutantTrial> {
   const { old, now } = checksOf(edited);
   const probed = { old: old.filter(isProbed), now: now.filter(isProbed).map((check) => asRun(check, run)) };
   const modelsOf = (pair: CheckPair): [number, number] => [
     probed.old.findIndex(({ index }) => index === pair.old?.index),
     probed.now.findIndex(({ index }) => index === pair.now?.index),
   ];
-  const opened: MutableSpec[] = [];
-  try {
-    opened.push(await open(probed.old, run, run.base.config!.inBase));
-    opened.push(await open(probed.now, run, (task) => task()));
-    const checks = new Map(edited.pairs.map(modelsOf));
-    const { renamed, former } = edited;
-    const comparison = new MutantComparison({ old: opened[0], now: opened[1], checks, renamed, former });
-    return await work({ edited, run, probed, comparison });
-  } finally {
-    for (const spec of opened) await spec.end();
-  }
+  const comparison = new MutantComparison({
+    old: owner.use(await open(probed.old, run, run.base.config!.inBase)),
+    now: owner.use(await open(probed.now, run, (task) => task())),
+    checks: new Map(edited.pairs.map(modelsOf)),
+    renamed: edited.renamed,
+    former: edited.former,
+  });
+  return { edited, run, probed, comparison };
 }
 
 function asRun(check: CiCheck, { rows }: FinishedChecks): CiCheck {

@@ -1,5 +1,6 @@
 /** Runs the scenarios of a configuration. A replay takes about a second, so its result is never cached. */
 
+import { onAbort } from "../../../base/disposal.ts";
 import { displayPath } from "../../../base/os/paths.ts";
 import { shellCommand } from "../../../base/os/shell.ts";
 import { errorData } from "../../../check/errors/error-data.ts";
@@ -26,7 +27,7 @@ export async function scenarioRow(
     new URL("./scenario-thread.js", import.meta.url),
   );
   const timeUp = AbortSignal.timeout(Math.ceil(1000 * Math.max(0, Math.min(SECONDS_MAX, secondsLeft))));
-  timeUp.addEventListener("abort", thread.interrupt);
+  using _listener = onAbort(timeUp, thread.interrupt);
   try {
     const { message, failed } = await thread.callOnce("replayScenario", file);
     if (failed === null) return { ...row, good: true, why: message };
@@ -36,7 +37,5 @@ export async function scenarioRow(
     if (timeUp.aborted) return { ...row, good: false, why: "the time limit was reached" };
     const input = inputOfError(error, file, shellCommand(["replay", file]));
     return { ...row, input, good: false, differences: [errorData(error).message] };
-  } finally {
-    timeUp.removeEventListener("abort", thread.interrupt);
   }
 }

@@ -2,6 +2,7 @@
 
 import { firstByKey } from "../../../base/maps.ts";
 import { displayPath } from "../../../base/os/paths.ts";
+import { every } from "../../../base/os/timers.ts";
 import { bundleData } from "../../../check/load/bundle.ts";
 import { SpecThread } from "../../../check/load/spec-thread.ts";
 import type { CheckedOptions } from "../../../check/options/options.ts";
@@ -113,9 +114,9 @@ export class MutableSpec {
     return (await this.#ask((thread) => thread.call("hasStatesOf", model, violation))) === true;
   }
 
-  async end(): Promise<void> {
+  async [Symbol.asyncDispose](): Promise<void> {
     await this.#endThread();
-    this.#read.bundle.dispose();
+    this.#read.bundle[Symbol.dispose]();
   }
 
   async #sought(probe: MutatedModel, wanted: Wanted, limit: Limit): Promise<QuickSearchResult> {
@@ -139,13 +140,9 @@ export class MutableSpec {
     return this.#around(async () => {
       const { thread, models } = this.#start();
       await models;
-      let timer: NodeJS.Timeout | undefined;
-      const stuck = new Promise<typeof HANGS>((resolve) => {
-        timer = setInterval(() => thread.isStuckFor(STUCK_MS) && resolve(HANGS), POLL_MS);
-      });
-      const answer = await Promise.race([call(thread).catch(unlessOutOfMemory), stuck]).finally(() =>
-        clearInterval(timer),
-      );
+      const stuck = Promise.withResolvers<typeof HANGS>();
+      using _timer = every(POLL_MS, () => thread.isStuckFor(STUCK_MS) && stuck.resolve(HANGS));
+      const answer = await Promise.race([call(thread).catch(unlessOutOfMemory), stuck.promise]);
       if (answer !== HANGS) return answer;
       await this.#endThread();
       return null;
@@ -169,7 +166,7 @@ export class MutableSpec {
   async #endThread(): Promise<void> {
     const thread = this.#started?.thread;
     this.#started = null;
-    await thread?.end();
+    await thread?.[Symbol.asyncDispose]();
   }
 }
 

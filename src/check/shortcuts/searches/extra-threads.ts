@@ -10,10 +10,9 @@ const PERIOD_MS = 300;
 /** The first search of a thread takes twice as long. So one starts only if this many searches wait for each busy thread. */
 const WAITING_MIN = 2;
 
-export interface ExtraThread {
+export interface ExtraThread extends AsyncDisposable {
   /** Returns null if only the testing thread can run this search. */
   search(task: SearchTask): Promise<LimitedResult | null>;
-  end(): Promise<void>;
 }
 
 export class ExtraThreads {
@@ -39,12 +38,12 @@ export class ExtraThreads {
     };
   }
 
-  /** Call this after the testing thread has ended. It also ends the searches that the test did not need. */
-  async end(): Promise<void> {
+  /** The testing thread must have ended. This also ends the searches that the test did not need. */
+  async [Symbol.asyncDispose](): Promise<void> {
     this.#hasEnded = true;
     clearInterval(this.#timer);
     this.#channel.close();
-    await Promise.all(this.#all.map((thread) => thread.end()));
+    await Promise.all(this.#all.map((thread) => thread[Symbol.asyncDispose]()));
   }
 
   #startIfUseful(): void {

@@ -1,6 +1,8 @@
 /** Adds to a simulation's counterexamples the exhaustive search that contains them, with which a user checks a repair. */
 
+import { disposable, onAbort } from "../../../base/disposal.ts";
 import { EXIT, writeInternalError } from "../../../base/errors.ts";
+import { every } from "../../../base/os/timers.ts";
 import { judgementOf } from "../../../report/conclusion.ts";
 import type { RunInfo } from "../../../report/run-info.ts";
 import { MemoryGauge } from "../../../search/memory/memory-gauge.ts";
@@ -90,21 +92,20 @@ async function neededInThread(
   lowers: boolean,
   signal?: AbortSignal,
 ): Promise<Needed | null> {
-  const thread: Thread = new SpecThread(new URL("./spent-thread.js", import.meta.url));
+  await using thread: Thread = new SpecThread(new URL("./spent-thread.js", import.meta.url));
   let stoppedBy: LoweringEnd | undefined;
   const stop = (reason: LoweringEnd): void => {
     stoppedBy ??= reason;
     thread.interrupt();
   };
-  const interrupt = (): void => stop("interrupt");
   const stuck = setTimeout(() => stop("seconds"), CALL_SECONDS_MAX * 1000);
-  let limits: NodeJS.Timeout | undefined;
+  using _timer = disposable(() => clearTimeout(stuck));
+  using _listener = onAbort(signal, () => stop("interrupt"));
   let needed: Needed | null = null;
-  signal?.addEventListener("abort", interrupt);
   try {
     needed = await thread.call("neededParameters", request);
     if (!lowers) return needed;
-    limits = watchLimits(stop, request.options);
+    using _limits = watchLimits(stop, request.options);
     for (let lower: Needed | null = needed; lower !== null; lower = await thread.call("lowerParameters")) {
       needed = lower;
       stuck.refresh();
@@ -113,11 +114,6 @@ async function neededInThread(
     const { code, stack } = errorData(error);
     if (code === EXIT.internal) writeInternalError(stack!);
     return needed && { ...needed, cutShortBy: stoppedBy ?? "error" };
-  } finally {
-    clearTimeout(stuck);
-    clearInterval(limits);
-    signal?.removeEventListener("abort", interrupt);
-    await thread.end();
   }
   return needed;
 }
@@ -125,14 +121,14 @@ async function neededInThread(
 function watchLimits(
   stop: (reason: LoweringEnd) => void,
   { secondsMax, memoryBytesMax }: SearchOptions,
-): NodeJS.Timeout {
+): Disposable {
   const endAt =
     secondsMax === null ? Number.POSITIVE_INFINITY : performance.now() + 1000 * LOWERING_SECONDS_MAX;
   const gauge = new MemoryGauge();
-  return setInterval(() => {
+  return every(LOOK_MS, () => {
     if (performance.now() > endAt) stop("seconds");
     if (gauge.bytes() > memoryBytesMax) stop("memory");
-  }, LOOK_MS);
+  });
 }
 
 export function exhaustiveOptions(run: RunInfo, options: CheckedOptions, needed: Needed): CheckedOptions {

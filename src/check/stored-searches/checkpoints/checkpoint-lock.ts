@@ -10,6 +10,7 @@
  */
 import { randomUUID } from "node:crypto";
 import { closeSync, readFileSync, statSync, writeSync } from "node:fs";
+import { disposable } from "../../../base/disposal.ts";
 import { orElse, wrongOption } from "../../../base/errors.ts";
 import { refusalOf } from "../../../base/files/outputs.ts";
 import { removeIfEmpty, type Store } from "../../../base/files/store.ts";
@@ -20,26 +21,26 @@ const RENEWED_MS = 5_000;
 const SILENT_MS_MAX = 60_000;
 
 /**
- * Locks a directory, which must exist. Returns a function that unlocks it, and removes the directory if it is empty.
+ * Locks a directory, which must exist. The disposal unlocks it, and removes the directory if it is empty.
  * Throws a UserError while another process holds the lock.
  */
-export function lockCheckpoint(directory: string): () => void {
+export function lockCheckpoint(directory: string): Disposable {
   const store = checkpointStore(directory);
   // The random id makes the text differ from every other lock, including locks of this process.
   const text = `${JSON.stringify({ ...thisProcess(), id: randomUUID() })}\n`;
   const file = create(store, text);
   // A transient disk error must not stop the search.
   const renew = setInterval(() => orElse(() => writeSync(file, text, 0), null), RENEWED_MS).unref();
-  return () => {
+  return disposable(() => {
     clearInterval(renew);
-    closeSync(file);
+    orElse(() => closeSync(file), null);
     try {
       if (readFileSync(store.pathOf(LOCK), "utf8") === text) store.remove(LOCK);
     } catch {
       // The lock is already gone.
     }
     removeIfEmpty(directory);
-  };
+  });
 }
 
 function create(store: Store, text: string): number {

@@ -39,7 +39,7 @@ export async function reductionsCommand(
   const notePolicy = notePolicyIn(given);
   interruptible();
   const thread = versionThread(source, { notePolicy }, source.name);
-  const input = await compare(given, thread, statesMax).finally(thread.end);
+  const input = await compare(given, thread, statesMax).finally(thread[Symbol.asyncDispose]);
   await stopHandlingInterrupts();
   const report = withNotes(
     reductionsReport(input),

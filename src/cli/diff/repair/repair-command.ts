@@ -1,6 +1,7 @@
 /** `--max-nodes` of `diff` and `reproduce`, and `diff` with a known trace: shows that a repair holds in models in which its bug fails. */
 
 import { isDeepStrictEqual } from "node:util";
+import { disposedTogether } from "../../../base/disposal.ts";
 import { EXIT, wrongOption } from "../../../base/errors.ts";
 import { wholeNumber } from "../../../base/numbers.ts";
 import { interruptible, stopHandlingInterrupts } from "../../../base/os/interrupt.ts";
@@ -97,14 +98,16 @@ export async function repairCommand(
   const simulates = given.flags.has("simulate");
   interruptible();
   const secondsMax = new OptionReader(options, "command").seconds("maxSeconds");
-  const threads = sources.map((source) => versionThread(source, { notePolicy, secondsMax }));
+  const threads = disposedTogether(
+    sources.map((source) => versionThread(source, { notePolicy, secondsMax })),
+  );
   const { table, notes } = await load(threads, options)
     .then(async ({ bug, repair }) => {
       const trace = key ?? (await traceOf?.(bug)) ?? null;
       const pair = { bug: { ...bug, simulates, isBug: true as const }, repair };
       return grow(pair, { label, sizeMax, trace }, printing);
     })
-    .finally(() => Promise.all(threads.map((thread) => thread.end())));
+    .finally(threads[Symbol.asyncDispose]);
   await stopHandlingInterrupts();
   const report = withNotes(reportOf(table), notes, policyFor(sources[1].path, notePolicy));
   const printed = writeTexts(targets, (kind) => {

@@ -22,12 +22,12 @@ function noDriver(): RuleError {
 async function compile(): Promise<void> {
   useTemporaryRoot(dirname(compiled));
   const { bundle } = await import("../../../check/load/bundle.ts");
-  const { file, dispose } = await bundle(path);
+  using bundled = await bundle(path);
+  const { file } = bundled;
   // The import of a program would not return, because the program reads the commands itself.
   if (!/^export (\{|default )/m.test(readFileSync(file, "utf8"))) throw noDriver();
   // Another process may have been faster, and may be reading its result.
   if (!existsSync(compiled)) replaceFile(file, compiled);
-  dispose();
 }
 
 async function load(): Promise<AsyncDriver> {

@@ -3,7 +3,7 @@ import { wrongOption } from "../../../base/errors.ts";
 import type { FollowOptions, FollowResult } from "../api.ts";
 import { guideIn, keyOf } from "../keys.ts";
 import { requestOf } from "../request.ts";
-import { type TraceSource, withTraceSource } from "../trace-source.ts";
+import { TraceSource } from "../trace-source.ts";
 import type { ItfTrace, WalkSettings } from "../transferred.ts";
 import { CodeUnderTest, type TraceMismatch } from "./code-under-test.ts";
 import { mismatchText, type ShrinkResult } from "./mismatch-text.ts";
@@ -14,25 +14,29 @@ const REQUIRED_FUNCTIONS = ["start", "step", "read"] as const;
 const OPTIONAL_FUNCTIONS = ["sent", "stop"] as const;
 
 /** `call` has the stack of the user's call. */
-export function followTraces(spec: string | URL, options: FollowOptions, call: Error): Promise<FollowResult> {
+export async function followTraces(
+  spec: string | URL,
+  options: FollowOptions,
+  call: Error,
+): Promise<FollowResult> {
   const ownNames = [...REQUIRED_FUNCTIONS, ...OPTIONAL_FUNCTIONS, "repeat"];
   const request = requestOf("assertFollows", spec, options, ownNames);
   checkOwnOptions(options);
-  return withTraceSource(request, async (source) => {
-    const code = new CodeUnderTest(options);
-    let [traceCount, stepCount] = [0, 0];
-    for await (const trace of tracesToRun(source, options.repeat)) {
-      const mismatch = await code.mismatchIn(trace);
-      if (mismatch !== null) throw await errorOf(source, code, mismatch, call);
-      traceCount++;
-      stepCount += trace.events.length;
-    }
-    if (stepCount === 0)
-      throw wrongOption(`assertFollows() took no step, because ${whyNoStep(request.settings)}`);
-    if (!code.hasCompared)
-      throw wrongOption("assertFollows() compared no value; let read return some variables of the spec");
-    return { traceCount, stepCount, missed: source.missed };
-  });
+  await using source = new TraceSource();
+  await source.open(request);
+  const code = new CodeUnderTest(options);
+  let [traceCount, stepCount] = [0, 0];
+  for await (const trace of tracesToRun(source, options.repeat)) {
+    const mismatch = await code.mismatchIn(trace);
+    if (mismatch !== null) throw await errorOf(source, code, mismatch, call);
+    traceCount++;
+    stepCount += trace.events.length;
+  }
+  if (stepCount === 0)
+    throw wrongOption(`assertFollows() took no step, because ${whyNoStep(request.settings)}`);
+  if (!code.hasCompared)
+    throw wrongOption("assertFollows() compared no value; let read return some variables of the spec");
+  return { traceCount, stepCount, missed: source.missed };
 }
 
 function whyNoStep({ depthMax }: WalkSettings): string {

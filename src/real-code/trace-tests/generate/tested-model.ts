@@ -22,7 +22,7 @@ export interface TestedModel {
 /** The spec stays loaded until the thread's job ends. */
 export async function loadTestedModel({ spec, options, settings }: TraceRequest): Promise<TestedModel> {
   const loaded = await loadSpec(spec, options.files);
-  specScope.defer(loaded.dispose);
+  specScope.defer(loaded[Symbol.dispose]);
   const parameters = loaded.resolve(givenParameters(loaded.spec, options));
   const model = loaded.instantiate(parameters);
   if (model.driverHooks !== null)

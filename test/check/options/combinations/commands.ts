@@ -33,7 +33,7 @@ vi.mock("../../../../src/check/run/process.ts", () => ({
   CheckProcess: class {
     idleBytes = null;
     check = now.check;
-    async end(): Promise<void> {}
+    async [Symbol.asyncDispose](): Promise<void> {}
   },
 }));
 

@@ -19,10 +19,10 @@ beforeEach(async () => {
 
 /** What stands in the lock of this process, but for some of it. */
 function leaveLock(different: object, silentSeconds = 0): void {
-  const release = lockCheckpoint(kept);
+  const held = lockCheckpoint(kept);
   const holder = JSON.parse(readFileSync(lock, "utf8")) as object;
   writeFileSync(join(kept, "other"), "so that the directory stays");
-  release();
+  held[Symbol.dispose]();
   writeFileSync(lock, JSON.stringify({ ...holder, ...different }));
   const then = Date.now() / 1000 - silentSeconds;
   utimesSync(lock, then, then);
@@ -32,18 +32,18 @@ function leaveLock(different: object, silentSeconds = 0): void {
 const ENDED = spawnSync(process.execPath, ["--version"]).pid;
 
 test("a lock has one holder, which is named; its release removes an empty directory", () => {
-  const release = lockCheckpoint(kept);
+  const held = lockCheckpoint(kept);
   expect(() => lockCheckpoint(kept)).toThrow(
     // Only Linux says when a process was started. Elsewhere another process may have got the number.
     `${kept} is in use by process ${process.pid}${process.platform === "linux" ? ", which is running a search" : ` on ${hostname()}`}; wait until that process ends`,
   );
-  release();
+  held[Symbol.dispose]();
   expect(existsSync(kept)).toBe(false);
 });
 
 test("the lock of a killed process is taken over at once", () => {
   leaveLock({ pid: ENDED });
-  lockCheckpoint(kept)();
+  lockCheckpoint(kept)[Symbol.dispose]();
   expect(existsSync(lock)).toBe(false);
 });
 
@@ -51,7 +51,7 @@ test.runIf(process.platform === "linux")(
   "a stale lock is taken over even if another process has reused its process id",
   () => {
     leaveLock({ started: "1" });
-    lockCheckpoint(kept)();
+    lockCheckpoint(kept)[Symbol.dispose]();
   },
 );
 
@@ -63,7 +63,7 @@ test("a lock from another machine or container counts for a minute, and the erro
   );
   rmSync(lock);
   leaveLock(elsewhere, 90);
-  lockCheckpoint(kept)();
+  lockCheckpoint(kept)[Symbol.dispose]();
 });
 
 test("a partly written lock counts as held", () => {
