@@ -53,7 +53,7 @@ function ran({ status, stdout, stderr }: SpawnSyncReturns<string>): Ran {
   return { code: status, stdout, stderr };
 }
 
-/** Without the test runner's own settings, and without extra certificates: Node.js 20 takes 70 ms at each start to read them. */
+/** Without the test runner's own settings, and without extra certificates: Node.js may read them at each start. */
 export function cleanEnvironment(): NodeJS.ProcessEnv {
   const {
     NODE_OPTIONS: _options,

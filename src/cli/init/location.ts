@@ -56,15 +56,7 @@ function isMember(path: string, patterns: readonly string[]): boolean {
   return !isExcluded && patterns.some((pattern) => matches(path, pattern));
 }
 
-const WILDCARDS: Readonly<Record<string, string>> = { "**/": "(?:.*/)?", "*": "[^/]*", "?": "[^/]" };
-
-/** Supports `*`, `**`, `?` and `{a,b}`. Node.js 20 prints a warning for `path.matchesGlob`. */
-function matches(path: string, pattern: string): boolean {
-  const braces = /^(.*)\{([^{}]*)\}(.*)$/.exec(pattern);
-  if (braces !== null) {
-    const [, before, choices, after] = braces;
-    return choices.split(",").some((choice) => matches(path, before + choice + after));
-  }
-  const source = posix.join(pattern, "/").replace(/\*\*\/|\W/g, (sign) => WILDCARDS[sign] ?? `\\${sign}`);
-  return new RegExp(`^${source}$`).test(`${path}/`);
+/** A pattern may begin with `./`, or end with a slash. */
+function matches(folder: string, pattern: string): boolean {
+  return posix.matchesGlob(`${folder}/`, posix.join(pattern, "/"));
 }

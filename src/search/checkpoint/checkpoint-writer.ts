@@ -26,11 +26,6 @@ const LOOK_MS = 50;
 /** The minimum wait after a failed write. */
 const RETRY_MS = 10_000;
 
-/** Returns a slice of a region. A whole region may exceed the 4 GiB that a Uint8Array can have in Node.js 20. */
-function bytesOf({ buffer, byteOffset }: Int32Array, at: number, length: number): Uint8Array {
-  return new Uint8Array(buffer, byteOffset + at, length);
-}
-
 /** Yields the bytes of all regions in pieces of `pieceBytes`, except the last. The buffer is reused. */
 export function* piecesOf(regions: Iterable<Int32Array>, pieceBytes = PIECE_BYTES): Generator<Uint8Array> {
   const piece = new Uint8Array(pieceBytes);
@@ -38,7 +33,7 @@ export function* piecesOf(regions: Iterable<Int32Array>, pieceBytes = PIECE_BYTE
   for (const region of regions)
     for (let at = 0; at < region.byteLength;) {
       const length = Math.min(piece.length - filled, region.byteLength - at);
-      piece.set(bytesOf(region, at, length), filled);
+      piece.set(new Uint8Array(region.buffer, region.byteOffset + at, length), filled);
       at += length;
       filled += length;
       if (filled < piece.length) continue;

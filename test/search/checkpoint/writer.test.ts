@@ -12,12 +12,4 @@ describe("pieces of a checkpoint", () => {
       expect(pieces.slice(0, -1).every(({ length }) => length === pieceBytes)).toBe(true);
     }
   });
-
-  test("can cover more than 4 GiB, which exceeds a byte array in Node.js 20", () => {
-    // Reserved, and never touched but for the first piece.
-    const region = new Int32Array(new SharedArrayBuffer(600_000_000 * 8));
-    region[1] = 0x01020304;
-    const { value } = piecesOf([region]).next();
-    expect([...value!.subarray(4, 8)]).toEqual([4, 3, 2, 1]);
-  });
 });
