@@ -53,8 +53,7 @@ export function codeOfFailure(error: unknown): string {
 export function watchFiles(copies: FileCopies): void {
   function contentOf(path: fs.PathOrFileDescriptor, options: ReadOptions): string | Buffer {
     const name = path instanceof URL ? fileURLToPath(path) : String(path);
-    if (!copies.has(name)) copies.set(name, recorded(name, path));
-    const bytes = Buffer.from(copies.get(name)!);
+    const bytes = Buffer.from(copies.getOrInsertComputed(name, () => recorded(name, path)));
     const encoding = typeof options === "string" ? options : options?.encoding;
     return encoding ? bytes.toString(encoding) : bytes;
   }

@@ -16,8 +16,7 @@ const remarks = new WeakMap<SourceText, FrontEndRemark | null>();
 
 /** Returns a warning about a module's algorithm. Returns null if there is no algorithm or no problem. */
 export function pluscalRemark(source: SourceText): FrontEndRemark | null {
-  if (!remarks.has(source)) remarks.set(source, remarkAbout(source));
-  return remarks.get(source)!;
+  return remarks.getOrInsertComputed(source, () => remarkAbout(source));
 }
 
 function remarkAbout({ file, text: given }: SourceText): FrontEndRemark | null {

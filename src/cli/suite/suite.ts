@@ -4,6 +4,7 @@
  * same spec and options share one run, but each is compared with its own recorded result.
  */
 
+import { groups } from "../../base/maps.ts";
 import { inSpecs } from "../../base/os/packaged.ts";
 import { displayPath } from "../../base/os/paths.ts";
 import { shellCommand } from "../../base/os/shell.ts";
@@ -57,10 +58,7 @@ export async function runSuite(rows: readonly RecordedCheck[], options: SuiteOpt
 
 /** Groups the indexes of rows with the same spec and options. Many published bugs share one check of the fixed spec. */
 export function sameChecks(rows: readonly RecordedCheck[]): number[][] {
-  const groups = new Map<string, number[]>();
-  for (const [at, row] of rows.entries())
-    groups.getOrInsert(JSON.stringify([row.spec, optionsOf(row)]), []).push(at);
-  return [...groups.values()];
+  return groups([...rows.keys()], (at) => JSON.stringify([rows[at].spec, optionsOf(rows[at])]));
 }
 
 function rowOf(check: RecordedCheck, report: CheckReport, resources: Resources) {

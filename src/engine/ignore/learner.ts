@@ -108,7 +108,7 @@ export class IgnoreLearner implements LearnedTest {
         // These values keep the message, or lead to one that does. The loop also visits the values that it adds.
         const needing = new Set([...graph.keys(), ...dropped].filter((value) => !isIgnored(value)));
         for (const value of needing) for (const before of graph.get(value) ?? []) needing.add(before);
-        if (![...dropped].some((value) => needing.has(value))) continue;
+        if (needing.isDisjointFrom(dropped)) continue;
         isRefuted = true;
         if (attempts - early >= TYPES_FROM_ATTEMPT) keptTypes.add(this.#typeOf(link, message));
         else for (const value of needing) if (isIgnored(value)) kept.add(this.#hashOf(link, message, value));

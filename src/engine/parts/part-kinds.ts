@@ -59,8 +59,7 @@ export function kindsOf(model: Model, hasSymmetry: boolean) {
   const valueKinds = new Map<string, number>();
   const valuesFor = ({ owners, slotCount, isBucket, ordinal: own }: StateVariable): number => {
     const key = isBucket ? `bucket ${own}` : owners.map(({ ordinal }) => ordinal).join();
-    if (!valueKinds.has(key)) valueKinds.set(key, add("value", slotCount));
-    return valueKinds.get(key)!;
+    return valueKinds.getOrInsertComputed(key, () => add("value", slotCount));
   };
   const declared = model.variables.map((variable): KindForm => {
     const { role, rules, slotCount, ordinal } = variable;

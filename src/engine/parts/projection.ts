@@ -34,11 +34,9 @@ export class Projection {
 
   /** Returns the projection onto the fields in the mask `seen`. A negative mask stands for the whole part. */
   static seenBy(parts: PartTable, kind: number, seen: number): Projection {
-    const known = projections.get(parts) ?? new Map<string, Projection>();
+    const known = projections.getOrInsertComputed(parts, () => new Map());
     const key = `${kind}:${Math.max(-1, seen)}`;
-    if (!known.has(key))
-      projections.set(parts, known.set(key, new Projection(parts, kind, positionsIn(seen))));
-    return known.get(key)!;
+    return known.getOrInsertComputed(key, () => new Projection(parts, kind, positionsIn(seen)));
   }
 
   of(part: number): number {

@@ -141,8 +141,7 @@ export function renamedInstancesByAction(
   instances: readonly ActionInstance[],
   parts: PartStore,
 ): RenamedInstances<ActionInstance>[] {
-  const byAction = new Map<ActionDefinition, ActionInstance[]>();
-  for (const instance of instances) byAction.getOrInsert(instance.action, []).push(instance);
+  const byAction = Map.groupBy(instances, ({ action }) => action);
   return actions.map(
     (action) => new RenamedInstances(`action ${action.name}`, byAction.get(action) ?? [], parts),
   );

@@ -13,10 +13,10 @@ import type { Channel } from "../../spec/state/state-variable.ts";
 
 export class IgnorableMessages {
   /** By slot: the link, once for each variable that its tests get. */
-  readonly #links = new Map<number, IgnoringLink[]>();
+  readonly #links: ReadonlyMap<number, readonly IgnoringLink[]>;
 
   constructor(model: Model) {
-    for (const link of ignoringLinks(model)) this.#links.getOrInsert(link.slot, []).push(link);
+    this.#links = Map.groupBy(ignoringLinks(model), ({ slot }) => slot);
     for (const { network } of model.ignores) network.ignoring!.isApplied = false;
   }
 

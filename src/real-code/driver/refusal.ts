@@ -14,12 +14,11 @@ const known = new WeakMap<Connection, Map<string, string | null>>();
 export function refusalOf(m: Model, driver: Driver, members: FirstMembers, nodes: number): string | null {
   // During a search, the driver may hold a node that a reset would destroy.
   if (m.building.isSealed) throw new RuleError("calls refusal(); call it while the model is declared");
-  const answers = known.get(driver.connection) ?? new Map<string, string | null>();
-  known.set(driver.connection, answers);
+  const answers = known.getOrInsert(driver.connection, new Map());
   for (let node = 1; node <= nodes; node++) {
     const reset = driver.reset(node, members);
-    if (!answers.has(reset)) answers.set(reset, tried(driver, reset));
-    if (answers.get(reset) !== null) return answers.get(reset)!;
+    const answer = answers.getOrInsertComputed(reset, () => tried(driver, reset));
+    if (answer !== null) return answer;
   }
   return null;
 }

@@ -67,7 +67,6 @@ export class PlainStepConverter {
 
   readonly #shared = (value: Itf): unknown => {
     if (typeof value !== "object" || value === null) return value;
-    if (!this.#frozen.has(value)) this.#frozen.set(value, Object.freeze(converted(value, this.#shared)));
-    return this.#frozen.get(value);
+    return this.#frozen.getOrInsertComputed(value, () => Object.freeze(converted(value, this.#shared)));
   };
 }

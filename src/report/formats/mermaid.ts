@@ -42,12 +42,10 @@ function diagram(run: RunInfo, violation: Violation, withChanges: boolean): stri
   const nodes = nodesOf(run, copies);
   // The diagram refers to the nodes as `p0`, `p1`, ..., so that no name can break its syntax.
   const participants = nodes.length > 0 ? nodes : [run.spec];
-  const sentAt = new Map<number, MessageCopy[]>();
+  const sentAt = Map.groupBy(copies, (copy) => copy.sentAt);
   const endingAt = new Map<number | null, MessageCopy[]>();
-  for (const copy of copies) {
-    sentAt.getOrInsert(copy.sentAt, []).push(copy);
+  for (const copy of copies)
     for (const end of new Set([copy.receivedAt, copy.lostAt])) endingAt.getOrInsert(end, []).push(copy);
-  }
 
   const stepLines = (step: TraceStep, before: TraceStep): string[] => {
     const arrows = (endingAt.get(step.step) ?? []).flatMap((copy) => arrowsAt(step.step, copy, participants));

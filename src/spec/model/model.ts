@@ -399,8 +399,7 @@ export class Model extends PropertyMethods {
     expectDeclaring(this, "a shortcut");
     if (typeof reduction !== "string")
       throw new SpecError('m.replaysWith() takes a name, such as m.replaysWith("merged votes")');
-    if (!this.replayShortcuts.has(reduction)) this.replayShortcuts.set(reduction, false);
-    return this.replayShortcuts.get(reduction)!;
+    return this.replayShortcuts.getOrInsert(reduction, false);
   }
 
   /** States a claim that the model relies on but no property checks. The report prints it when the properties hold. */

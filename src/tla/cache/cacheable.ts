@@ -13,9 +13,10 @@ export function isCacheable(term: Term, locals: readonly Local[] = [...factsOf(t
 const looping = new WeakMap<Term, boolean>();
 
 function hasLoop(term: Term): boolean {
-  if (!looping.has(term))
-    looping.set(term, !isFixed(term) && (isLoop(term) || childrenOf(term).some(hasLoop)));
-  return looping.get(term)!;
+  return looping.getOrInsertComputed(
+    term,
+    () => !isFixed(term) && (isLoop(term) || childrenOf(term).some(hasLoop)),
+  );
 }
 
 function isLoop(term: Term): boolean {

@@ -137,8 +137,7 @@ export class ActionWriter {
   /** Whether a term may have several solutions, each of which counts as a generated state. */
   #branches(term: Term): boolean {
     if (this.#mode.kind === "enabled") return false;
-    if (!this.#branching.has(term)) this.#branching.set(term, this.#findBranch(term));
-    return this.#branching.get(term)!;
+    return this.#branching.getOrInsertComputed(term, () => this.#findBranch(term));
   }
 
   /** Whether a call assigns nothing and takes only plain values. Such a call does not need to be inlined. */

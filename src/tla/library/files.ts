@@ -58,8 +58,7 @@ export function parsed<T extends TlaValue>(
   form: string,
   parse: (text: string) => T,
 ): T {
-  if (!content.values.has(form)) content.values.set(form, parse(textIn(file, content)));
-  return content.values.get(form) as T;
+  return content.values.getOrInsertComputed(form, () => parse(textIn(file, content))) as T;
 }
 
 function textIn(file: string, content: Content): string {

@@ -28,8 +28,10 @@ export class SlipTable implements Slips {
       const { place } = term;
       const [name, message] = term.kind === "except" ? ["EXCEPT", EXCEPT] : ["UNCHANGED", UNCHANGED];
       const text = `${name} ${place.file}:${place.line}`;
-      if (!byText.has(text)) byText.set(text, this.add({ name, message, location: place }));
-      this.#numbers.set(place, byText.get(text)!);
+      this.#numbers.set(
+        place,
+        byText.getOrInsertComputed(text, () => this.add({ name, message, location: place })),
+      );
     }
   }
 

@@ -79,8 +79,7 @@ export class Tableau {
       if (!numbers.has(condition)) numbers.set(condition, numbers.size);
     const sorted = acceptanceConditions.toSorted((a, b) => numbers.get(a)! - numbers.get(b)!);
     const key = sorted.map((condition) => numbers.get(condition)).join();
-    if (!this.#states.has(key)) this.#states.set(key, this.acceptanceConditions.push(sorted) - 1);
-    return this.#states.get(key)!;
+    return this.#states.getOrInsertComputed(key, () => this.acceptanceConditions.push(sorted) - 1);
   }
 
   #expand(acceptanceConditions: readonly LtlFormula[]): number[] {

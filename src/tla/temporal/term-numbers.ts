@@ -22,8 +22,7 @@ export class TermNumbers {
   }
 
   #numberOf(key: unknown): number {
-    if (!this.#numbers.has(key)) this.#numbers.set(key, this.#numbers.size);
-    return this.#numbers.get(key)!;
+    return this.#numbers.getOrInsert(key, this.#numbers.size);
   }
 
   #bind(locals: readonly Local[], { file, line, column }: Term["place"]): string[] {

@@ -100,8 +100,7 @@ export class Lassos {
   #stepsIn(ids: Ids): StateSteps | null {
     const key = ids.join();
     if (this.#known.size >= STATES_MAX) this.#known.clear();
-    if (!this.#known.has(key)) this.#known.set(key, this.#evaluated(ids));
-    return this.#known.get(key)!;
+    return this.#known.getOrInsertComputed(key, () => this.#evaluated(ids));
   }
 
   #evaluated(ids: Ids): StateSteps | null {

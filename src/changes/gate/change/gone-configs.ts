@@ -32,7 +32,7 @@ export async function goneConfigs(checkout: Checkout, running: string): Promise<
       present.push(name);
   }
   const moved = new Set(present.map((name) => formerPath(name, commit, top)));
-  return [...lost].filter((name) => !moved.has(name));
+  return [...lost.difference(moved)];
 }
 
 async function deletedConfigs(checkout: Checkout, running: string): Promise<string[]> {

@@ -24,8 +24,7 @@ export class SettingSearch {
   passes(changes: readonly ParameterSetting[], test: Test): boolean {
     const key = JSON.stringify(changes);
     const values = { ...this.#given, ...Object.fromEntries(changes) };
-    if (!this.#models.has(key)) this.#models.set(key, startableWith(this.#spec, values));
-    const sized = this.#models.get(key) ?? null;
+    const sized = this.#models.getOrInsertComputed(key, () => startableWith(this.#spec, values));
     return sized !== null && test(sized.model);
   }
 

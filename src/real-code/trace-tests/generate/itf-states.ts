@@ -68,7 +68,6 @@ export class ItfStates {
 
   #itfOf(value: unknown): Itf {
     if (typeof value !== "object" || value === null) return toItf(value);
-    if (!this.#values.has(value)) this.#values.set(value, toItf(value));
-    return this.#values.get(value)!;
+    return this.#values.getOrInsertComputed(value, () => toItf(value));
   }
 }

@@ -105,10 +105,8 @@ export class PathsReplay {
 
   #maskOf(messages: readonly LocalMessage[]): bigint {
     let mask = 0n;
-    for (const message of messages) {
-      if (!this.#bits.has(message)) this.#bits.set(message, 1n << BigInt(this.#bits.size));
-      mask |= this.#bits.get(message)!;
-    }
+    for (const message of messages)
+      mask |= this.#bits.getOrInsertComputed(message, () => 1n << BigInt(this.#bits.size));
     return mask;
   }
 

@@ -163,7 +163,10 @@ export class CaseFormula {
     const byMessages = new Map<Literal, Map<Literal, Literal[]>>();
     for (const step of steps) {
       const [messages, position, reads] = conditionsOf(step);
-      byMessages.getOrInsertComputed(messages, newMap).getOrInsert(position, []).push(reads);
+      byMessages
+        .getOrInsertComputed(messages, () => new Map())
+        .getOrInsert(position, [])
+        .push(reads);
     }
     const ways: Literal[] = [];
     for (const [messages, byPosition] of byMessages) {
@@ -275,10 +278,6 @@ export class CaseFormula {
 }
 
 type Conditions = [messages: Literal, position: Literal, reads: Literal];
-
-function newMap(): Map<Literal, Literal[]> {
-  return new Map();
-}
 
 /** Returns the bit of the budgeted step that a move makes, or 0. */
 function bitOf({ from, to }: GraphMove): number {
