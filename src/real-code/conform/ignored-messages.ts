@@ -4,7 +4,6 @@
  * properties see it. Any other read of the network omits it, and its presence never makes an operation impossible.
  */
 
-import { addTo } from "../../base/maps.ts";
 import { ignores } from "../../engine/evaluation/evaluate-spec.ts";
 import type { PartAt } from "../../engine/evaluation/observe.ts";
 import { droppedFrom, type IgnoringLink, ignoringLinks } from "../../engine/ignore/ignored.ts";
@@ -14,10 +13,10 @@ import type { Channel } from "../../spec/state/state-variable.ts";
 
 export class IgnorableMessages {
   /** By slot: the link, once for each variable that its tests get. */
-  readonly #links = new Map<number, IgnoringLink[]>();
+  readonly #links: ReadonlyMap<number, readonly IgnoringLink[]>;
 
   constructor(model: Model) {
-    for (const link of ignoringLinks(model)) addTo(this.#links, link.slot, link);
+    this.#links = Map.groupBy(ignoringLinks(model), ({ slot }) => slot);
     for (const { network } of model.ignores) network.ignoring!.isApplied = false;
   }
 
