@@ -110,7 +110,7 @@ describe.each(VERSIONS)("%s", (version) => {
       if (version === PRESENT) expect(lines).toEqual([]);
       else {
         expect(lines.join("")).toContain(`the search ${isAnew ? "restarts" : "continues"} in ${join(stored, BESIDE)}`);
-        expect(lines.at(-1)).toMatch(/to finish the old search, use the build of dscheck 0\.\d+\.0 that wrote the checkpoint to run: npx dscheck resume/);
+        expect(lines.at(-1)).toMatch(/to finish the old search, use the build of dscheck \d+\.\d+\.0 that wrote the checkpoint to run: npx dscheck resume/);
         expect(filesIn(stored)).toMatchObject(before);
       }
       const { code, stdout, stderr } = run("resume", stored, "--format", "json", "--workers", "1");
@@ -118,7 +118,7 @@ describe.each(VERSIONS)("%s", (version) => {
       const { verdict, states, levels, coverage, properties } = recorded(version, stored.startsWith("tla") ? "tla-holds" : "holds");
       expect(JSON.parse(stdout)).toMatchObject({ verdict, states, levels, coverage, properties });
       if (version === PRESENT) return expect([stderr, existsSync(join(directory, stored))]).toEqual(["", false]);
-      expect(stderr).toMatch(/^dscheck: [\w-]+ still has a checkpoint from dscheck 0\.\d+\.0; remove the directory if you no longer need that checkpoint\n$/);
+      expect(stderr).toMatch(/^dscheck: [\w-]+ still has a checkpoint from dscheck \d+\.\d+\.0; remove the directory if you no longer need that checkpoint\n$/);
       expect(filesIn(stored)).toEqual(before);
     },
   );
