@@ -145,7 +145,7 @@ export async function compiledFiles(path: string, entry: string | null): Promise
 /** Compiles TypeScript to JavaScript. Throws an Error with the first compiler message. */
 export async function withoutTypes(text: string): Promise<string> {
   try {
-    return await transform(text, { loader: "ts", target: "es2023" });
+    return await transform(text, { loader: "ts", target: "node26" });
   } catch (error) {
     throw new Error((error as BuildFailure).errors?.[0]?.text ?? String(error));
   }
