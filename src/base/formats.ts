@@ -29,4 +29,4 @@ export const FORMATS = {
  * states of an earlier engine only if src/check/stored-searches/upgrade/corrections.ts shows that no correction affects them. Each
  * number needs an entry there. The releases 8f02618, 990d50c and 1ed564e stored no number, and count as engine 1.
  */
-export const ENGINE = 19;
+export const ENGINE = 20;

@@ -12,6 +12,9 @@ import { factsAt } from "../spec/source-facts.ts";
 
 export const OUTER_CHANGES = "dscheck: outer changes";
 
+/** `call`: of a method that may change its object. `use`: any read of a variable that may hold an iterator. */
+export type ChangeBy = "write" | "call" | "use";
+
 export interface OuterChange {
   readonly kind: "outside";
   readonly name: string;
@@ -79,11 +82,11 @@ function entered(scope: object, url: string): void {
 
 /**
  * Records a change to `target` if `target` or `owner` was created outside evaluations. `owner` is the scope or object
- * that holds the target, or true for a module. `isCall` is true if the change is a method call on the target.
+ * that holds the target, or true for a module.
  */
-function changed(url: string, target: object, index: number, owner: object | true, isCall: boolean): void {
+function changed(url: string, target: object, index: number, owner: object | true, how: ChangeBy): void {
   if (depth.value === 0 || !(owner === true || outer.places.has(owner) || outer.places.has(target))) return;
-  if (isCall && !changesInPlace(target)) return;
+  if (how !== "write" && !isOneShot(target) && !(how === "call" && changesInPlace(target))) return;
   const file = bundlePath(url);
   const [name, kind, [line, column]] = factsAt({ file })!.watched[index];
   const location = (owner === true ? null : outer.places.get(owner)) ?? { file, line, column };
@@ -97,13 +100,19 @@ const WHAT = {
   package: "is part of an imported package, and has a variable that the spec's functions change",
 } as const;
 
-const GENERATOR: object = Object.getPrototypeOf(function* () {}).prototype;
+/** The iterators of Immutable.js do not inherit from Iterator. */
+function isOneShot(target: object): boolean {
+  const isIterator =
+    Symbol.iterator in Object(target) && typeof (target as Iterator<unknown>).next === "function";
+  return isIterator || target instanceof DisposableStack;
+}
 
 /** Whether the methods of `target` mutate it. The same methods of immutable collections and states return a copy. */
 function changesInPlace(target: object): boolean {
   return (
     [Array, Map, Set, WeakMap, WeakSet].some((type) => target instanceof type) ||
     ArrayBuffer.isView(target) ||
-    Object.prototype.isPrototypeOf.call(GENERATOR, target)
+    // Test the name first, because reading the global loads SQLite. Node.js can be built without it.
+    (target?.constructor?.name === "Storage" && "Storage" in globalThis && target instanceof Storage)
   );
 }

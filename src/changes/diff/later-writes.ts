@@ -2,6 +2,7 @@
  * Finds the statements that change a helper after its declaration, such as `limit += 1`. They are part of its code, because
  * a property that reads the helper depends on them.
  */
+import { ALWAYS_IN_PLACE } from "../../sanitizer/lint/in-place.ts";
 import type { ParsedModule } from "../../sanitizer/lint/parsed-module.ts";
 import { partsOf, type SyntaxNode } from "../../sanitizer/lint/syntax.ts";
 
@@ -45,7 +46,8 @@ function targetOf(module: ParsedModule, node: SyntaxNode): SyntaxNode | null {
   const { callee } = node;
   if (callee.type !== "MemberExpression") return callee;
   if (module.textOf(callee) === "Object.assign") return node.arguments[0] ?? null;
-  return CHANGING_METHOD.test(module.textOf(callee.property)) ? callee.object : null;
+  const method = module.textOf(callee.property);
+  return CHANGING_METHOD.test(method) || ALWAYS_IN_PLACE.test(method) ? callee.object : null;
 }
 
 /** Whether a helper is a function without a statement that could change a variable. */

@@ -80,7 +80,7 @@ function variableHash(name: string): string {
 /** This variable is ignored: shells set it to the path of the command, and `_` in code is usually an unused name. */
 const LAST_COMMAND = "_";
 
-/** Returns the time zone and the locale. A spec sees them through Date and Intl, without reading a variable. */
+/** Returns the time zone and the locale. A spec sees them through globals such as Date, without reading a variable. */
 export function regionalSettings(): string {
   const { timeZone, locale } = Intl.DateTimeFormat().resolvedOptions();
   // Intl has no name for a zone such as TZ=JST-9.
@@ -88,7 +88,7 @@ export function regionalSettings(): string {
 }
 
 export function mayUseRegion({ file }: Pick<BundleFile, "file">): boolean {
-  return /\b(?:Date|Intl|localeCompare|toLocale\w+)\b/.test(readPrinted(file).text);
+  return /\b(?:Date|Temporal|Intl|navigator|localeCompare|toLocale\w+)\b/.test(readPrinted(file).text);
 }
 
 let tool: string | null = null;

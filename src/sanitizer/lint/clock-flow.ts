@@ -11,15 +11,17 @@ import {
   targetsOf,
 } from "./syntax.ts";
 
-const CLOCKS = /^(Date|now|random|hrtime|bigint|uptime|cpuUsage|memoryUsage|randomUUID)$/;
+const CLOCKS =
+  /^(Date|now|instant|\w+ISO|random|hrtime|bigint|uptime|\w+Usage|rss|availableMemory|randomUUID(v7)?)$/;
 
-const OWNERS = ["Date", "Math", "performance", "process", "crypto"];
+const OWNERS = ["Date", "Temporal", "Math", "performance", "process", "crypto"];
 
 /** Functions without effects, which only convert a value. */
 const CONVERSIONS = ["Math", "Number", "String", "Date", "JSON", "BigInt", "parseInt", "parseFloat"];
 
 /** Methods that only read or format their object. */
-const READING = /^((get|to[A-Z]|pad|substr|replace)\w*|has|count|join|slice|split|valueOf)$/;
+const READING =
+  /^((get|to[A-Z]|pad|substr|replace)\w*|has|count|join|slice|split|valueOf|since|until|total)$/;
 
 const WITH_EFFECT = /^((TaggedTemplate|Yield|Await|This)Expression|AssignmentPattern|ThrowStatement)$/;
 
@@ -119,6 +121,9 @@ export class ClockFlow {
       );
     }
     if (isPrint(this.#module, call)) return true;
+    // The value is the `start` of `end.since(start)`. Among plain data, only the values of Temporal have these methods.
+    if (callee.type === "MemberExpression" && /^(since|until)$/.test(propertyName(callee) ?? ""))
+      return this.#isPrintedByCall(call, callee);
     // JSON.stringify() and JSON.parse() call their second argument.
     if (isConversion(this.#module, call))
       return (
@@ -221,7 +226,7 @@ export function isClock(module: ParsedModule, call: CallSyntax): boolean {
   return (
     CLOCKS.test(name ?? "") &&
     OWNERS.includes(rootNameOf(module, call.callee) ?? "") &&
-    call.arguments.every(({ type }) => type === "Identifier")
+    call.arguments.every(({ type }) => type === "Identifier" || (type === "Literal" && name !== "Date"))
   );
 }
 

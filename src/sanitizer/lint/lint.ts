@@ -54,7 +54,7 @@ const RULES: readonly Rule[] = [
 
 export interface Linted extends Edited {
   readonly facts: SourceFacts;
-  /** Paths of the spec's files that import by a computed name, or load a file through `process`. */
+  /** Paths of the spec's files that import by a computed name, or read data through a global such as `process` or `fetch`. */
   readonly computedImports: readonly string[];
   /** Paths of the files that use their own place, such as `__dirname`. Files of packages are included. */
   readonly placed: readonly string[];

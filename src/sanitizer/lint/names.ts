@@ -7,6 +7,9 @@ import { keyName, type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
 import { isFunction, rootOf, type SyntaxNode } from "./syntax.ts";
 
+/** These globals read data that no hash covers, and need no import. */
+const READING_GLOBALS: readonly (string | null)[] = ["fetch", "WebSocket", "localStorage"];
+
 export const names: Rule = (module) => {
   const { optionalNames, words, computedImports, callsWithUndefined } = module.found;
   const noteWord = (word: string | null, node: SyntaxNode): void => {
@@ -17,8 +20,14 @@ export const names: Rule = (module) => {
   const noteOptional = (name: string | null, node: SyntaxNode): void => {
     if (name !== null && module.isOwn(node)) optionalNames.add(name);
   };
+  const noteReader = (node: SyntaxNode): void => {
+    if (READING_GLOBALS.includes(module.globalNameOf(node)) && module.isOwn(node))
+      computedImports.add(module.fileOf(node)!.path!);
+  };
   return {
+    Identifier: noteReader,
     MemberExpression(node) {
+      noteReader(node);
       const name = propertyName(node);
       noteWord(name, node.property);
       if ((name === "loadEnvFile" || name === "getBuiltinModule") && module.isOwn(node))

@@ -9,6 +9,7 @@
  * no verdict.
  */
 
+import { ALWAYS_IN_PLACE, readsSharedOneShot } from "./in-place.ts";
 import { type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
 import { isFunction, type NodeOf, rootOf, type SyntaxNode, targetsOf } from "./syntax.ts";
@@ -40,6 +41,8 @@ export const sideEffects: Rule = (module) => ({
 
 function changesOutside(node: SyntaxNode, module: ParsedModule, parent: SyntaxNode | null): boolean {
   switch (node.type) {
+    case "Identifier":
+      return readsSharedOneShot(module, node);
     case "AssignmentExpression":
       return targetsOf(node.left as SyntaxNode).some((target) => writesOutside(target, module));
     case "UpdateExpression":
@@ -80,6 +83,7 @@ function isChangingCall(
   if (name === "hashCode" || name === "hash") return true;
   // Syntax does not show which later calls mutate the collection that these two provide.
   if (name === "asMutable" || name === "withMutations") return true;
+  if (ALWAYS_IN_PLACE.test(name)) return mayBeOutside(object, module);
   if (object.type === "Identifier" && CHANGERS.has(object.name)) {
     const [first] = node.arguments as SyntaxNode[];
     return CHANGING.test(name) && first !== undefined && isOutside(first, module);

@@ -3,8 +3,9 @@
  * cannot distinguish a memo in a closure from a local accumulator, so sanitizer/outer-changes.ts decides at run time.
  */
 
-import { OUTER_CHANGES } from "../outer-changes.ts";
+import { type ChangeBy, OUTER_CHANGES } from "../outer-changes.ts";
 import { declareTemporary } from "./hooks.ts";
+import { ALWAYS_IN_PLACE, readsSharedOneShot } from "./in-place.ts";
 import { type ParsedModule, propertyName, type Variable } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
 import {
@@ -21,14 +22,15 @@ import {
 const HOOKS = `globalThis[globalThis.Symbol.for(${JSON.stringify(OUTER_CHANGES)})]`;
 const FUNCTIONS = `function __created(object) { ${HOOKS}?.created(object); return object; }
 function __entered(scope) { ${HOOKS}?.entered(scope, import.meta.url); return scope; }
-function __changed(target, index, owner, isCall) { ${HOOKS}?.changed(import.meta.url, target, index, owner, isCall); return target; }
+function __changed(target, index, owner, how) { ${HOOKS}?.changed(import.meta.url, target, index, owner, how); return target; }
 function __linked(object, base, name) { if (object == null && base != null) object[name]; return object; }`;
 
 /** Mutating methods whose names also exist on states and immutable collections, where specs call them very often. */
 const SHARED_METHODS = /^(set|add|delete|clear)$/;
 const OTHER_METHODS = /^(push|pop|shift|unshift|splice|sort|reverse|fill|copyWithin|next)$/;
 /** Functions that mutate their first argument. */
-const CHANGERS = /^(Object\.(assign|defineProperty)|Reflect\.(set|deleteProperty)|Atomics\.(add|store))$/;
+const CHANGERS =
+  /^(Object\.(assign|defineProperty)|Reflect\.(set|deleteProperty)|Atomics\.(add|sub|and|x?or|store|\w*[eE]xchange))$/;
 /** A literal whose parent node has one of these types may be stored, so its creation is reported. */
 const KEEPERS: ReadonlySet<string> = new Set([
   ...["VariableDeclarator", "AssignmentExpression", "PropertyDefinition", "Property", "ArrayExpression"],
@@ -57,16 +59,22 @@ export const watchChanges: Rule = (module) => {
       if (node.operator === "delete") watchWrite(node.argument, node);
     },
     CallExpression: watchCall,
+    Identifier(node) {
+      const report = readsSharedOneShot(module, node) && module.isOwn(node) ? reportOf(node, true) : null;
+      if (report === null) return;
+      module.expandShorthand(node);
+      edits.wrap(node, "(__changed(", `, ${report}, "use"))`);
+    },
     finish: () => edits.append(FUNCTIONS),
   };
 
   /** Instruments a write to `target`. The change is reported just before the expression `at` is evaluated. */
   function watchWrite(target: SyntaxNode, at: SyntaxNode): void {
     if (target.type === "ChainExpression" && isPath(target.expression)) watchWrite(target.expression, at);
-    else if (target.type === "MemberExpression") watchObject(target.object, at, false);
+    else if (target.type === "MemberExpression") watchObject(target.object, at, "write");
     else if (target.type === "Identifier" && module.isCaptured(target)) {
       const report = reportOf(target, true);
-      if (report !== null) edits.wrap(at, `(__changed(null, ${report}, false), `, ")");
+      if (report !== null) edits.wrap(at, `(__changed(null, ${report}, "write"), `, ")");
     }
   }
 
@@ -76,25 +84,26 @@ export const watchChanges: Rule = (module) => {
     const name = propertyName(callee) ?? "";
     const at = wrappable(module, node);
     if (CHANGERS.test(`${module.globalNameOf(callee.object)}.${name}`)) {
-      if (given[0] !== undefined && isPath(given[0])) watchObject(given[0], at, false);
+      if (given[0] !== undefined && isPath(given[0])) watchObject(given[0], at, "write");
       return;
     }
-    if (!SHARED_METHODS.test(name) && !OTHER_METHODS.test(name)) return;
+    const isRare = OTHER_METHODS.test(name) || ALWAYS_IN_PLACE.test(name);
+    if (!isRare && !SHARED_METHODS.test(name)) return;
     const root = rootOf(callee.object);
     const isOuter = root.type === "ThisExpression" || module.isCaptured(root);
     if (isPath(callee.object)) {
-      if (isOuter || OTHER_METHODS.test(name) || module.parentOf(at)!.type === "ExpressionStatement")
-        watchObject(callee.object, at, true);
+      if (isOuter || isRare || module.parentOf(at)!.type === "ExpressionStatement")
+        watchObject(callee.object, at, "call");
     } else if (isOuter && at === node && module.variableOf(root)?.defs[0]?.type !== "Parameter")
-      watchObject(callee.object, at, true);
+      watchObject(callee.object, at, "call");
   }
 
-  function watchObject(object: SyntaxNode, at: SyntaxNode, isCall: boolean): void {
+  function watchObject(object: SyntaxNode, at: SyntaxNode, how: ChangeBy): void {
     const root = rootOf(object);
     // The root variable owns the object only in a plain path such as `a.b`. In `a.f().b`, the object may be new.
     const report = root.type === "Super" ? null : reportOf(root, isPath(object));
     if (report === null) return;
-    const rest = `${report}, ${isCall})`;
+    const rest = `${report}, "${how}")`;
     const member = module.parentOf(object)!;
     const optional = isPath(object) ? lastOptionalLink(object) : null;
     if (object.type === "Identifier" || object.type === "ThisExpression")

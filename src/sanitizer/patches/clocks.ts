@@ -26,6 +26,9 @@ type Method = (...given: never[]) => unknown;
 /** Returns whether a stack frame is in one of the spec's files. */
 type IsOwnFrame = (frame: string) => boolean;
 
+/** Node.js can be built without Temporal. */
+export const HAS_TEMPORAL: boolean = "Temporal" in globalThis;
+
 const loading: IsOwnFrame[] = specScope.collection([]);
 const isPrinting = new Scoped(false);
 let isWatching = false;
@@ -70,8 +73,13 @@ function isPlain(value: unknown, outer: readonly unknown[] = []): boolean {
   const described = Reflect.ownKeys(value).map((key) => Object.getOwnPropertyDescriptor(value, key)!);
   const fields = described.map((one) => one.get ?? one.value);
   if (fields.some((one) => one instanceof StateVariable)) return true;
-  const hasNoClass = [null, Object.prototype, Date.prototype].includes(Object.getPrototypeOf(value));
+  const hasNoClass = [null, Object.prototype, ...timePrototypes()].includes(Object.getPrototypeOf(value));
   return (hasNoClass || Array.isArray(value) || isCompound(value)) && fields.every(isPlainPart);
+}
+
+function timePrototypes(): object[] {
+  const classes = HAS_TEMPORAL ? Object.values(Object.getOwnPropertyDescriptors(Temporal)) : [];
+  return [Date.prototype, ...classes.flatMap(({ value }) => Reflect.get(Object(value), "prototype") ?? [])];
 }
 
 /** Returns an error that leaves a `try` block. Refuses a built-in one if a print after `since` may have thrown it. */
@@ -106,6 +114,32 @@ function fixedRandom(): number {
   return seed.value / 2 ** 32;
 }
 
+/** Returns replacements for the clocks of `Temporal.Now`, which take the time from `nowMs`. */
+export function temporalClocks(nowMs: () => number): Readonly<Record<string, Method>> {
+  const instant = (): Temporal.Instant => new Temporal.Instant(BigInt(Math.round(nowMs() * 1000)) * 1000n);
+  const zoned = (zone: Temporal.TimeZoneLike = Temporal.Now.timeZoneId()): Temporal.ZonedDateTime =>
+    instant().toZonedDateTimeISO(zone);
+  return {
+    instant,
+    zonedDateTimeISO: zoned,
+    plainDateTimeISO: (zone?: Temporal.TimeZoneLike) => zoned(zone).toPlainDateTime(),
+    plainDateISO: (zone?: Temporal.TimeZoneLike) => zoned(zone).toPlainDate(),
+    plainTimeISO: (zone?: Temporal.TimeZoneLike) => zoned(zone).toPlainTime(),
+  };
+}
+
+const FIXED_TEMPORAL = temporalClocks(fixedTime);
+
+/** The replacements that a real library gets, by name. It may not call the other sources. */
+const FIXED: Readonly<Record<string, Method | undefined>> = {
+  now: fixedTime,
+  random: fixedRandom,
+  ...FIXED_TEMPORAL,
+};
+
+/** The functions of `node:crypto` whose purpose is a random result. */
+const OF_CRYPTO = /^(random|generate|pseudoRandom|p?rng$|encapsulate$)/;
+
 /** Patches the clocks and random functions in this thread. Call it before the spec loads and can alias them. */
 export function watchClocks(): void {
   if (isWatching) return;
@@ -113,19 +147,21 @@ export function watchClocks(): void {
   const sources: readonly (readonly [owner: object, prefix: string, names: readonly string[]])[] = [
     [Math, "Math", ["random"]],
     [Date, "Date", ["now"]],
+    ...(HAS_TEMPORAL ? [[Temporal.Now, "Temporal.Now", Object.keys(FIXED_TEMPORAL)] as const] : []),
     [performance, "performance", ["now"]],
     [process.hrtime, "process.hrtime", ["bigint"]],
-    [process, "process", ["uptime", "hrtime", "cpuUsage", "memoryUsage"]],
+    [process.memoryUsage, "process.memoryUsage", ["rss"]],
+    [process, "process", ["uptime", "hrtime", "cpuUsage", "threadCpuUsage", "resourceUsage"]],
+    [process, "process", ["memoryUsage", "availableMemory"]],
     [globalThis.crypto, "crypto", ["randomUUID", "getRandomValues"]],
-    [crypto, "crypto", ["randomUUID", "randomBytes", "randomInt", "randomFillSync"]],
+    [crypto, "crypto", Object.getOwnPropertyNames(crypto).filter((name) => OF_CRYPTO.test(name))],
   ];
   const replace = (owner: object, name: string, value: unknown): void =>
     void Object.defineProperty(owner, name, { value, configurable: true, writable: true });
   for (const [owner, prefix, names] of sources)
     for (const name of names) {
       const apply = (target: Method, self: unknown, given: never[]): unknown => {
-        if (seed.value !== null && name === "now") return fixedTime();
-        if (seed.value !== null && name === "random") return fixedRandom();
+        if (seed.value !== null && FIXED[name] !== undefined) return FIXED[name](...given);
         refuse(`${prefix}.${name}()`, apply);
         return Reflect.apply(target, self, given);
       };
@@ -157,8 +193,9 @@ function refuse(call: string, trap: Method): void {
   if (!hasBundle()) return;
   const trace: { stack?: string } = {};
   Error.captureStackTrace(trace, trap);
-  // Skip the frames of built-in functions such as Array.from, which have no location.
-  const frames = trace.stack!.split("\n").filter((frame) => /:\d+:\d+\)?$/.test(frame));
+  // Skip the frames of built-in functions such as Array.from, which have no location. Also skip those of node:crypto,
+  // whose getRandomValues cannot be patched, and calls the global one.
+  const frames = trace.stack!.split("\n").filter((frame) => /(?<!node:crypto):\d+:\d+\)?$/.test(frame));
   const [caller = ""] = frames;
   // While the spec loads, only a direct call counts as the spec's. Math.random() also counts if the spec calls it
   // through a package, unless a `__require` frame shows that the package itself is loading.

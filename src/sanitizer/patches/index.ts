@@ -9,7 +9,7 @@
  *   collections.ts          `<` on collections and records; look-ups by value   `beginSpecThread`
  *   spec-console.ts         `console`, printing of collections, `process.exit`  `beginSpecThread`
  *   environment-reads.ts    `process.env`, `structuredClone`                    a worker, before it loads the spec
- *   clocks.ts               `Date`, `Math.random`, other clocks, `crypto`       sanitizer/runtime/index.ts
+ *   clocks.ts               clocks such as `Date`, `Math.random`, `crypto`      sanitizer/runtime/index.ts
  *   mistaken-keys.ts        look-ups in Map and List; `equals`                  sanitizer/runtime/index.ts
  *   record-fields.ts        `get`, `set` and `hasIn` of Record                  sanitizer/runtime/index.ts
  *   ../runtime/literals.ts  `equals`; look-ups in Map and List                  sanitizer/runtime/index.ts

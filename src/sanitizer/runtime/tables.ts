@@ -3,7 +3,7 @@
  * value object is compared like a spec's `===` (engine/identity/comparisons.ts). All other keys work as they do
  * natively.
  */
-import { hash } from "immutable";
+import { hash, isIndexed } from "immutable";
 import { holdsProxy } from "../../engine/evaluation/record-proxy.ts";
 import {
   currentAttempt,
@@ -11,6 +11,7 @@ import {
   identical,
   isValue,
 } from "../../engine/identity/comparisons.ts";
+import { refuseMistake } from "../../spec/values/mistakes.ts";
 import { areOneSubset, Unordered } from "../../spec/values/unordered.ts";
 import { isPlainObject, isValueObject } from "../../spec/values/value.ts";
 import { refuseLookalikes } from "./literals.ts";
@@ -156,12 +157,19 @@ export const SpecWeakSet: WeakSetConstructor = comparingValues(WeakSet);
 export const SpecWeakMap: WeakMapConstructor = comparingValues(WeakMap);
 
 type AnySet = Set<unknown>;
-const keysOf = (set: AnySet): unknown[] => [...set.keys()];
 
-/** The Set operations of Node.js 22. The native versions would bypass the overridden methods above. */
+/** A set of ids is an array, so its `keys` are positions. */
+const keysOf = (set: AnySet): unknown[] => [...(set instanceof Unordered ? set : set.keys())];
+
+/** The native versions of these methods would bypass the overridden methods above. */
 const SET_OPERATIONS: Readonly<Record<string, (set: AnySet, other: AnySet) => unknown>> = {
   union: (set, other) => new SpecSet([...set, ...keysOf(other)]),
-  intersection: (set, other) => new SpecSet([...set].filter((one) => other.has(one))),
+  intersection: (set, other) =>
+    new SpecSet(
+      set.size <= other.size
+        ? [...set].filter((one) => other.has(one))
+        : keysOf(other).filter((one) => set.has(one)),
+    ),
   difference: (set, other) => new SpecSet([...set].filter((one) => !other.has(one))),
   symmetricDifference: (set, other) =>
     new SpecSet([
@@ -174,21 +182,25 @@ const SET_OPERATIONS: Readonly<Record<string, (set: AnySet, other: AnySet) => un
 };
 
 for (const [name, operation] of Object.entries(SET_OPERATIONS))
-  if (name in Set.prototype)
-    Object.defineProperty(SpecSet.prototype, name, {
-      value(this: AnySet, other: AnySet): unknown {
-        return operation(this, other);
-      },
-    });
-
-if ("groupBy" in Map)
-  Object.defineProperty(SpecMap, "groupBy", {
-    value(items: Iterable<unknown>, keyOf: (item: unknown, at: number) => unknown): Map<unknown, unknown[]> {
-      const groups = new SpecMap<unknown, unknown[]>();
-      for (const [at, item] of [...items].entries()) {
-        const key = keyOf(item, at);
-        if (groups.get(key)?.push(item) === undefined) groups.set(key, [item]);
-      }
-      return groups;
+  Object.defineProperty(SpecSet.prototype, name, {
+    value(this: AnySet, other: AnySet): unknown {
+      // The native method throws for an argument that is not like a set, such as an array.
+      new Set().isSubsetOf(other);
+      if (isIndexed(other))
+        refuseMistake(
+          `calls ${name}() of a native Set with a List, whose positions then count as its members; call toSet() on the List`,
+        );
+      return operation(this, other);
     },
   });
+
+Object.defineProperty(SpecMap, "groupBy", {
+  value(items: Iterable<unknown>, keyOf: (item: unknown, at: number) => unknown): Map<unknown, unknown[]> {
+    const groups = new SpecMap<unknown, unknown[]>();
+    for (const [at, item] of [...items].entries()) {
+      const key = keyOf(item, at);
+      if (groups.get(key)?.push(item) === undefined) groups.set(key, [item]);
+    }
+    return groups;
+  },
+});

@@ -135,6 +135,8 @@ describe("the environment of a stored search", () => {
 
   test.each([
     ["a spec with dates does not resume", "const zone = new Date(0).getTimezoneOffset();", 151],
+    ["a spec with Temporal does not resume", "const zone = Temporal.Now.timeZoneId();", 151],
+    ["a spec with navigator does not resume", "const { language } = navigator;", 151],
     ["any other spec resumes", "", 0],
   ])("in another time zone, %s", { tags: "costly" }, (_, before, code) => {
     const project = new Project({ "counter.ts": counterText({ before }) });

@@ -101,6 +101,7 @@ describe("a driver function", () => {
   test.each([
     ["Date.now()", 0, /Assumed but not checked: the passing of time.*HOLDS/],
     ["new Date().getTime()", 0, /Assumed but not checked: the passing of time.*HOLDS/],
+    ["Temporal.Now.instant().epochMilliseconds", 0, /Assumed but not checked: the passing of time.*HOLDS/],
     ["3 + Math.random()", 12, /Assumed but not checked: the values of Math.random.*VIOLATED/],
     ["(console.log(Date.now()), new Date(0).getTime())", 0, /^(?!.*Assumed).*HOLDS/],
   ])("that evaluates %s has a verdict with just its assumptions", (expression, exitCode, verdict) => {

@@ -5,6 +5,9 @@ import { bundledText } from "../../support/engine.ts";
 const POSITIONS = {
   "a helper that fills a native Map":
     "const table = new Map(); nodes.every((j) => number(table, j) >= 0); return table.get(i);",
+  getOrInsert:
+    "const table = new Map(); nodes.every((j) => table.getOrInsert(j, table.size) >= 0); return table.get(i);",
+  "an iterator": "const free = [0, 1, 2].values(); return nodes.toMap(() => free.find(() => true)).get(i);",
   withMutations: "return List().withMutations((all) => nodes.every((j) => all.push(j).size > 0)).indexOf(i);",
 };
 

@@ -51,7 +51,7 @@ export interface SearchedSpec {
   readonly variablesRead?: VariablesRead;
   /** The time zone and the locale, if the spec may use them. Releases before 1.0.0 did not record them. */
   readonly region?: string;
-  /** Source files that import a Node.js module for file or network access. No hash covers the data that they read. */
+  /** Source files that use a module or global for file or network access. No hash covers the data that they read. */
   readonly readers: readonly string[];
   /** The command-line arguments, after the file name, that reproduce the result. */
   readonly words: readonly string[];
@@ -145,5 +145,5 @@ export function readerOf({ path, readers }: Pick<SearchedSpec, "path" | "readers
   const [first] = readers;
   if (first === undefined) return null;
   const place = fileNamed(first, path);
-  return `that may read files, and dscheck cannot detect changes to such files. The spec may read files because ${displayPath(place)} imports a Node.js module for file or network access, or computes a path at run time`;
+  return `that may read files, and dscheck cannot detect changes to such files. The spec may read files because ${displayPath(place)} uses a module or global of Node.js for file or network access, or computes a path at run time`;
 }

@@ -13,6 +13,7 @@
 import { ENGINE } from "../../../base/formats.ts";
 import { OF_ENGINE_14 } from "./engine-14.ts";
 import { hasDefault, imports, names, OF_ENGINE_15, OF_SEEN_STUTTERING } from "./engine-15.ts";
+import { OF_ENGINE_20 } from "./engine-20.ts";
 import type { Correction, Evidence } from "./evidence.ts";
 
 const always = (): boolean => true;
@@ -119,6 +120,7 @@ export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
       affects: ({ tla, mayHaveStuckStates = false }) => tla === null && mayHaveStuckStates,
     },
   ],
+  20: OF_ENGINE_20,
 };
 
 /** Whether a search has the module for membership, sessions, reads or compaction, and selects that module's properties. */

@@ -6,7 +6,13 @@ import { syncBuiltinESMExports } from "node:module";
 import nodeTimers from "node:timers";
 import promisedTimers from "node:timers/promises";
 import { promisify } from "node:util";
-import { type FixedSource, isClockFixed, isLoading } from "../../../sanitizer/patches/clocks.ts";
+import {
+  type FixedSource,
+  HAS_TEMPORAL,
+  isClockFixed,
+  isLoading,
+  temporalClocks,
+} from "../../../sanitizer/patches/clocks.ts";
 import { RuleError } from "../../../spec/errors.ts";
 import { Random } from "../../../walks/random.ts";
 import { type Timer, Timers } from "./timers.ts";
@@ -45,8 +51,8 @@ const CLOCK: DriverClock = {
  * Stops the clock of a driver process, and returns it. Each node gets a new clock, which shows 1,000,000,000 ms.
  *
  * It replaces `setTimeout` and `setInterval` (also those of `node:timers`), the `setTimeout` of `node:timers/promises`,
- * `AbortSignal.timeout`, `Date`, `performance.now`, `process.hrtime`, `process.uptime` and `Math.random`. It leaves
- * `node:crypto` alone. In a program without `serveDriver`, each call starts a new clock, so call it first at each reset.
+ * `AbortSignal.timeout`, `Date`, `Temporal.Now`, `performance.now`, `process.hrtime`, `process.uptime` and `Math.random`.
+ * It leaves `node:crypto` alone. In a program without `serveDriver`, each call starts a new clock, so call it first at each reset.
  * Throws in a driver function that a spec has imported, because that function shares its globals with dscheck.
  */
 export function installClock(): DriverClock {
@@ -175,6 +181,7 @@ function replaceClocks(): void {
   process.hrtime = Object.assign(hrtime, { bigint: nowInNanoseconds });
   process.uptime = () => now() / 1000;
   performance.now = now;
+  if (HAS_TEMPORAL) Object.assign(Temporal.Now, temporalClocks(now));
   Date.now = now;
   globalThis.Date = new Proxy(Date, {
     apply: (target) => new target(now()).toString(),

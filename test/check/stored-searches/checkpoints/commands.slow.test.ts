@@ -297,7 +297,7 @@ describe("the command", () => {
     const refused = run("spec.ts", "--checkpoint", "kept", ...more);
     expect(refused.code).toBe(151);
     expect(refused.stderr).toBe(
-      'dscheck: --checkpoint is not supported for a spec that may read files, and dscheck cannot detect changes to such files. The spec may read files because spec.ts imports a Node.js module for file or network access, or computes a path at run time; load the data with an import statement instead (import data from "./data.json")\n',
+      'dscheck: --checkpoint is not supported for a spec that may read files, and dscheck cannot detect changes to such files. The spec may read files because spec.ts uses a module or global of Node.js for file or network access, or computes a path at run time; load the data with an import statement instead (import data from "./data.json")\n',
     );
     expect(existsSync(kept)).toBe(false);
     // A search that only needs the disk may begin, and cannot be gone on with.

@@ -117,6 +117,19 @@ test("a signal with a timeout, and the other clocks of Node.js, follow the drive
   });
 });
 
+test("Temporal.Now follows the driver's clock", () => {
+  const inputs = `read() {
+    clock.advance(0.5);
+    const { instant, zonedDateTimeISO, plainDateTimeISO, plainDateISO, plainTimeISO } = Temporal.Now;
+    log.push(instant(), ...[zonedDateTimeISO, plainDateTimeISO, plainDateISO, plainTimeISO].map((now) => now("+01:00")));
+  }`;
+  const [day, time] = ["1970-01-12", "14:46:40.0005"];
+  expect(answersOf(inputs, ["read"])[0]).toMatchObject({
+    view: { log: [`${day}T13:46:40.0005Z`, `${day}T${time}+01:00[+01:00]`, `${day}T${time}`, day, time] },
+    assumed: [expect.stringContaining("timers fire only in the driver's inputs")],
+  });
+});
+
 test("random numbers repeat in each command, and the answer says so", () => {
   const [, second] = answersOf("draw: () => log.push(Math.random(), Math.random())", ["draw", "draw"]);
   const [a, b, ...again] = (second.view as { log: number[] }).log;
