@@ -14,6 +14,9 @@ import { type Ran, ROOT, Scratch, usersEnvironment } from "../cli/binary.ts";
 const INSTALL_MS = 900_000;
 const QUIET = ["--no-audit", "--no-fund"];
 
+const manifest = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
+const VITEST = `vitest@${manifest.devDependencies.vitest}`;
+
 const PROGRAM = `import { check } from "dscheck";
 const report = await check("node_modules/dscheck/specs/raft.ts", { nodes: 3 });
 console.log(report.verdict, report.exitCode);
@@ -93,7 +96,7 @@ describe.each([
 
   beforeAll(() => {
     scratch.write(join(way, "package.json"), '{ "name": "mine", "private": true, "type": "module" }');
-    expect(ran(project, "npm", "install", ...QUIET, source())).toMatchObject({ code: 0 });
+    expect(ran(project, "npm", "install", ...QUIET, "--allow-git=root", source())).toMatchObject({ code: 0 });
   }, INSTALL_MS);
 
   test("it checks a packaged spec, and reproduces a published bug", () => {
@@ -129,7 +132,7 @@ describe.each([
   });
 
   test.runIf(source === packed)("assertFollows passes and fails in node:test, Vitest and Jest", () => {
-    expect(ran(project, "npm", "install", ...QUIET, "jest@30.5.2", "vitest@4.1.12")).toMatchObject({
+    expect(ran(project, "npm", "install", ...QUIET, "jest@30.5.2", VITEST)).toMatchObject({
       code: 0,
     });
     for (const { file, imports, command, summary } of RUNNERS) {
@@ -149,10 +152,7 @@ describe.each([
     expect(ran(first, "npm", "install", ...QUIET)).toMatchObject({ code: 0 });
     expectRun("specs/lock-service.ts", 13, "VIOLATED: step property NoStaleWrite after 7 steps", first);
     expectRun("ci", 0, "4 of 4 checks as expected", first);
-    const { optionalDependencies } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")) as {
-      readonly optionalDependencies: { readonly typescript: string };
-    };
-    const compiler = `typescript@${optionalDependencies.typescript}`;
+    const compiler = `typescript@${manifest.optionalDependencies.typescript}`;
     expect(ran(first, "npm", "install", "--save-dev", ...QUIET, compiler)).toMatchObject({ code: 0 });
     expect(ran(first, "npx", "--no-install", "tsc", "--noEmit")).toEqual({ code: 0, stdout: "", stderr: "" });
   });
