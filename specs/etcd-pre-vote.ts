@@ -44,7 +44,7 @@ export default defineSpec({
   },
   model(m, p) {
     const servers = m.orderedIds("server", 2);
-    const [A, C] = [servers.members[0], servers.members[1]];
+    const [A, C] = [servers.members[0]!, servers.members[1]!];
     const currentTerm = m.perNode("currentTerm", servers, 1);
     const leader = m.cell<Server | null>("leader", null);
     const requests = m.network<PreVote>("requests", servers, { kind: "bag" });

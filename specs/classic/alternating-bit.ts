@@ -61,7 +61,7 @@ export default defineSpec({
   model(m, p) {
     const data = m.scalarset("data", p.values);
     const ends = m.orderedIds("ends", 2);
-    const [S, R] = [ends.members[0], ends.members[1]];
+    const [S, R] = [ends.members[0]!, ends.members[1]!];
     const other = (end: End): End => (end === S ? R : S);
 
     // Both ends agree on a bit; the values before the first transfer are arbitrary.

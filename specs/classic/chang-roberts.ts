@@ -45,7 +45,7 @@ export default defineSpec({
     const process = m.perNode("process", nodes, anyOf(starts));
     const net = m.network<Message>("net", nodes, { kind: "set" });
 
-    const successor = (i: Node): Node => nodes.members[i.number % nodes.size];
+    const successor = (i: Node): Node => nodes.members[i.number % nodes.size]!;
 
     // Node i starts: an initiator sends its identity to the next node.
     m.action("Start", { i: nodes }, (s, { i }) => {

@@ -30,7 +30,7 @@ export default defineSpec({
   },
   model(m, p) {
     const nodes = m.orderedIds("nodes", p.nodes);
-    const [first, last] = [nodes.members[0], nodes.members[p.nodes - 1]];
+    const [first, last] = [nodes.members[0]!, nodes.members[p.nodes - 1]!];
 
     const active = m.perNode("active", nodes, anyOf([false, true]));
     const color = m.perNode("color", nodes, anyOf<Color>(["white", "black"]));
@@ -56,7 +56,7 @@ export default defineSpec({
       if (s.get(token) !== i || i === first) return;
       const isBlack = s.get(color, i) === "black";
       if (s.get(active, i) && !isBlack && s.get(tokenColor) === "white") return;
-      const next = nodes.members[nodes.members.indexOf(i) - 1];
+      const next = nodes.members[nodes.members.indexOf(i) - 1]!;
       return s
         .set(token, next)
         .set(tokenColor, isBlack ? "black" : s.get(tokenColor))

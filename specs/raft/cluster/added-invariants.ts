@@ -96,6 +96,9 @@ function only<Whole extends object>(members: object): Whole {
   return new Proxy(members, { get }) as Whole;
 }
 
+/** The arguments of `m.invariant` and `m.reachable`, after the name. */
+type Arguments = [ranges: object, test: object, options?: object];
+
 /** Returns null if `declare` uses anything but invariants and goals over the servers. */
 function predicatesOf(
   declare: NonNullable<AnyFeature["declare"]>,
@@ -104,7 +107,7 @@ function predicatesOf(
 ): Predicate[] | null {
   const predicates: Predicate[] = [];
   const add = (property: string, ...given: readonly unknown[]): void => {
-    const [ranges, test, options] = (typeof given[0] === "function" ? [{}, ...given] : given) as object[];
+    const [ranges, test, options] = (typeof given[0] === "function" ? [{}, ...given] : given) as Arguments;
     if (typeof test !== "function" || Object.values(ranges).some((range) => range !== nodes))
       throw new Error("the samples have no values for this range");
     const premise: unknown = Reflect.get(options ?? {}, "premise");

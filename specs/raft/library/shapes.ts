@@ -38,7 +38,7 @@ export function declareStarts(
   cluster: Implementation<Node, RaftView>,
 ): void {
   const [given, ...others] = plans;
-  const accepted = [given];
+  const accepted = [given!];
   for (const [name, plan] of others) {
     const reason = cluster.refusal({ voters: plan.voters, learners: plan.learners });
     if (reason === null) accepted.push([name, plan]);

@@ -101,7 +101,7 @@ export function afterReceiving(old: Memory, step: SeenStep, plan: Plan): Memory 
 function couldVote({ term, log }: Sender, candidate: RaftView): boolean {
   if (leads(candidate) || term < candidate.term) return false;
   if (log === null) return true;
-  const [theirs, own] = [log, candidate.log].map((one) => one.last()?.term ?? 0);
+  const [theirs, own] = [log, candidate.log].map((one) => one.last()?.term ?? 0) as [number, number];
   return theirs < own || (theirs === own && log.size <= candidate.log.size);
 }
 

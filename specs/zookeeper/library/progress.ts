@@ -51,7 +51,7 @@ function failureOf(recovery: Recovery): string | null {
 
 /** An old leader serves until its timeout, so it is not enough that all servers serve. */
 function isUnited({ trial, nodes }: Recovery): boolean {
-  const { leader } = trial.view(nodes[0]);
+  const { leader } = trial.view(nodes[0]!);
   return nodes.every((i) => trial.view(i).serves && trial.view(i).leader === leader);
 }
 

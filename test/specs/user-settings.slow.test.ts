@@ -1,0 +1,33 @@
+/** A user's compiler checks the imported files of `specs` with the user's settings, which are stricter than ours. */
+import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { afterAll, expect, test } from "vitest";
+import { Scratch } from "../cli/binary.ts";
+import { COMPILER } from "../support/compiler.ts";
+import { install } from "../support/install.mjs";
+
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
+
+function compiler(...words: string[]) {
+  const { status, stdout } = spawnSync(process.execPath, [...COMPILER, ...words], {
+    cwd: scratch.directory,
+    encoding: "utf8",
+  });
+  return { status, stdout };
+}
+
+test("the public files and the specs to run compile with the settings of tsc --init", () => {
+  const linked = (page: string, link: RegExp) =>
+    [...readFileSync(page, "utf8").matchAll(link)].map(([, file]) => file);
+  const files = [
+    ...linked("docs/reference/EXPORTS.md", /^\| \[`specs\/(\S+)`\]/gm),
+    ...linked("specs/LIST.md", /^\| \[(\S+\.ts)\]/gm),
+  ];
+  expect(files).toEqual(expect.arrayContaining(["raft/define.ts", "zab.ts"]));
+  scratch.write("package.json", JSON.stringify({ type: "module" }));
+  scratch.write("main.ts", files.map((file) => `import "dscheck/specs/${file}";\n`).join(""));
+  install(process.cwd(), scratch.directory);
+  expect(compiler("--init").status).toBe(0);
+  expect(compiler("--noEmit", "--allowImportingTsExtensions")).toEqual({ status: 0, stdout: "" });
+});
