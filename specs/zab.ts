@@ -90,7 +90,7 @@ import {
 import { declareLiveness } from "./zab/liveness.ts";
 import { declareOmissions } from "./zab/omissions.ts";
 import { declareProperties } from "./zab/properties.ts";
-import { accepts, equalEpochOf, PAPER, type Rules } from "./zab/protocol.ts";
+import { accepts, PAPER, type Rules } from "./zab/protocol.ts";
 import {
   numberedInVariant,
   type Part,
@@ -195,7 +195,7 @@ export const ASSUMPTIONS: readonly { readonly holds: (p: Values) => boolean; rea
 export interface Variation extends Extension {
   readonly orderedIds?: boolean;
   /** Adapts the rules to the extra fields of the variant's servers. */
-  readonly extended?: (rules: Rules) => Rules;
+  readonly extended: (rules: Rules) => Rules;
   readonly rules: (rules: Rules) => Partial<Rules>;
   readonly declare?: (m: Model, zab: DeclaredEnsemble & { readonly rules: Rules }) => void;
 }
@@ -230,7 +230,7 @@ export function declareZab(m: Model, p: Values, variation: Variation | null): vo
   const paper: Rules = { ...PAPER, isQuorum, mayCommit: isQuorum };
   const version: Rules = { ...paper, writes: WRITES[p.write], equalEpoch: p.equalEpoch };
   const seeded = withBug(version, p.bug);
-  const extended = variation?.extended?.(seeded) ?? seeded;
+  const extended = variation?.extended(seeded) ?? seeded;
   const changed = variation?.rules(extended) ?? {};
   const replaced = [...new Set([...replacedIn(seeded, version), ...replacedIn(changed, extended)])];
   const rules = { ...extended, ...changed };
@@ -258,7 +258,7 @@ export function declareZab(m: Model, p: Values, variation: Variation | null): vo
   // majorities whatever the rules say, but progress is expected only once a leader has the quorum that it waits for.
   const intended = { ...version, ...changed };
   const quorumSize = quorumSizeOf(nodes, intended);
-  const settings = { ...p, atomicWrites: intended.writes.length === 1, equalEpoch: equalEpochOf(intended) };
+  const settings = { ...p, atomicWrites: intended.writes.length === 1, equalEpoch: intended.equalEpoch };
   // If the servers differ, a majority means nothing, so the properties use the variant's quorums.
   const own = isOrdered && { isQuorum: intended.isQuorum };
   declareProperties(m, { ...settings, quorumSize, hasOwnQuorums: isOrdered }, ensemble, {

@@ -3,7 +3,7 @@ import type { Model, PerNode } from "dscheck";
 import { Record, type RecordOf } from "immutable";
 import { type WithServer, withSecondForms } from "../variant/with-server.ts";
 import type { Variation } from "../zab.ts";
-import { withCountingRules } from "./counting-rules.ts";
+import { checkCountingRules } from "./counting-rules.ts";
 import type { DeclaredEnsemble } from "./ensemble.ts";
 import { type Rules, SERVERLESS } from "./protocol.ts";
 import { type Message, type Node, Server, type ServerFields, type Zxid } from "./server.ts";
@@ -61,10 +61,7 @@ export interface Change<F extends object = NoFields> {
 const KEYS = ["fields", "persistent", "rules", "afterMessage", "declare", "orderedIds"];
 
 /** Validates a change, and returns it in the form that zab.ts takes. `name` is the variant's name. */
-export function variationOf(
-  name: string,
-  change: Change,
-): Variation & Extending & Pick<Change, "orderedIds"> {
+export function variationOf(name: string, change: Change): Variation {
   const { fields = {}, persistent = [], afterMessage, declare, orderedIds = false } = change;
   expectKnown(`${name}: \`change\` has the key`, Object.keys(change), KEYS);
   expectKnown(`${name} has the persistent field`, persistent, Object.keys(fields));
@@ -74,28 +71,14 @@ export function variationOf(
   if (taken !== undefined)
     throw new Error(`${name} adds the field ${taken}, which every server already has; rename it`);
   const Extended = Record({ ...Server().toObject(), ...fields }, "Server");
-  const resetting = new WeakSet<Rules["restarted"]>();
-  const extended = (rules: Rules): Rules => {
-    const all = resetting.has(rules.restarted) ? rules : withLostFields(change, rules);
-    resetting.add(all.restarted);
-    return all;
-  };
   return {
     initial: Extended(),
     orderedIds,
-    extended,
-    // A copy of zab.ts may not call `extended`, so these rules reset the fields too.
-    rules: (given) => {
-      const rules = extended(given);
-      return { restarted: rules.restarted, ...changedRules(name, change, rules) };
-    },
+    extended: (rules) => withLostFields(change, rules),
+    rules: (rules) => changedRules(name, change, rules),
     ...(afterMessage && { afterMessage }),
     ...(declare && { declare: (m, zab) => m.ownNames(() => declare(m, zab)) }),
   };
-}
-
-interface Extending {
-  readonly extended: (rules: Rules) => Rules;
 }
 
 /** Returns the rules with a restart that also resets the extra fields which are not persistent. */
@@ -117,7 +100,8 @@ function changedRules(name: string, change: Change, rules: Rules): Partial<Rules
     );
   expectKnown(`${name} replaces the rule`, Object.keys(replaced), Object.getOwnPropertyNames(old));
   checkRuleValues(name, replaced, old);
-  return change.orderedIds === true ? replaced : withCountingRules(replaced, rules);
+  if (change.orderedIds !== true) checkCountingRules(name, replaced);
+  return replaced;
 }
 
 /** Refuses values that the protocol would misread. For example, it would take a function for `true`. */

@@ -1,6 +1,6 @@
 /**
- * Zab: the quorum rules of a variant that only count. Such a rule may have a second parameter of its own, as in
- * `(count, size = 3) => 3 * count >= 2 * size`. The protocol passes the servers there, which must not replace the default.
+ * Zab: refuses a quorum rule with a second parameter of its own, as in `(count, size = 3) => 3 * count >= 2 * size`.
+ * The protocol passes the servers there, so the rule would silently accept other quorums.
  */
 import { Range, Set } from "immutable";
 import type { QuorumTest, Rules } from "./protocol.ts";
@@ -9,33 +9,26 @@ import type { Node } from "./server.ts";
 /** The largest ensemble of zab.ts. */
 const SERVERS_MAX = 9;
 
-/** Returns the replaced rules, of which a quorum rule that only counts gets no servers. */
-export function withCountingRules(replaced: Partial<Rules>, old: Rules): Partial<Rules> {
-  const rules = { ...replaced };
-  for (const name of ["isQuorum", "mayCommit"] as const) {
-    const test = replaced[name];
-    if (test !== undefined && test !== old[name] && !mayReadServers(test))
-      rules[name] = (count: number) => test(count);
+/** Throws if a replaced quorum rule takes the servers for another value. `name` is the variant's name. */
+export function checkCountingRules(name: string, replaced: Partial<Rules>): void {
+  for (const rule of ["isQuorum", "mayCommit"] as const) {
+    const test = replaced[rule];
+    if (test !== undefined && misreadsServers(test))
+      throw new Error(
+        `${name}: the second parameter of ${rule} gets the set of servers, but the rule uses it for another value; make that value a constant, as in (count) => count >= SIZE`,
+      );
   }
-  return rules;
 }
 
-/** Whether a test uses its second argument as a set, for any count. The function's `length` cannot show that. */
-function mayReadServers(test: QuorumTest): boolean {
-  let isRead = false;
-  const watched = new Proxy(Set<Node>(), {
-    get(servers, member) {
-      // Arithmetic would otherwise read `toString`.
-      if (member === Symbol.toPrimitive) return () => 0;
-      isRead ||= member in servers;
-      return Reflect.get(servers, member);
-    },
-  });
+/** Without the servers, a correct rule answers as for no servers or as for `count` servers, or it throws. */
+function misreadsServers(test: QuorumTest): boolean {
   try {
-    for (const count of Range(0, SERVERS_MAX + 1)) test(count, watched);
+    return Range(1, SERVERS_MAX + 1).some((count) => {
+      const servers = Range(0, count).toSet() as Set<unknown> as Set<Node>;
+      return [Set<Node>(), servers].every((given) => Boolean(test(count, given)) !== Boolean(test(count)));
+    });
   } catch {
-    // The test may need real servers. If it throws for these too, the search reports the error.
-    return true;
+    // The rule needs real servers. If it throws for these too, the search reports the error.
+    return false;
   }
-  return isRead;
 }

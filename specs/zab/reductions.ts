@@ -39,7 +39,7 @@ import type { Model } from "dscheck";
 import { ruleNameOf } from "../variant/with-server.ts";
 import { named } from "../variant/wording.ts";
 import { isBetter, type Notification, type Voter } from "./fast-election.ts";
-import { equalEpochOf, type Rules } from "./protocol.ts";
+import type { Rules } from "./protocol.ts";
 import { looking, type ServerRecord } from "./server.ts";
 import type { Numbered } from "./transactions.ts";
 
@@ -59,7 +59,7 @@ const GROUNDS = {
   forgetting: { rules: ["restarted"], properties: ["FieldsOfRole"] },
   joining: { rules: [], properties: [] },
   payload: {
-    rules: ["isQuorum", "newEpoch", "promised", "countsEqualEpoch", "restarted"],
+    rules: ["isQuorum", "newEpoch", "promised", "equalEpoch", "restarted"],
     properties: ["LeadershipEver"],
     needsHistories: true,
   },
@@ -83,8 +83,6 @@ const AFFECTED: { readonly [Name in Part]: readonly Reduction[] } = {
   newEpoch: ["payload"],
   promised: ANY_SERVER,
   equalEpoch: [],
-  followsEqualEpoch: [],
-  countsEqualEpoch: [],
   isMoreRecent: [],
   writes: [],
   getsProposals: [],
@@ -112,8 +110,9 @@ export function reductionsFor(
   paper: Rules,
   { unreduced, ghosts }: { readonly unreduced: Unreduced; readonly ghosts: boolean },
 ): Reductions {
+  // Of the three values of `equalEpoch`, only "counted" lets an epoch have two leaders.
   const ruleOf = (all: Rules, name: keyof Rules): unknown =>
-    name === "countsEqualEpoch" ? equalEpochOf(all) === "counted" : all[name];
+    name === "equalEpoch" ? all.equalEpoch === "counted" : all[name];
   const isGrounded = ({ rules: needed, needsHistories = false }: Ground): boolean =>
     (ghosts || !needsHistories) && needed.every((name) => ruleOf(rules, name) === ruleOf(paper, name));
   return new Set(REDUCTIONS.filter((name) => isOn(unreduced, name) && isGrounded(GROUNDS[name])));

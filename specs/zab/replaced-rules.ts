@@ -7,8 +7,6 @@ type Name = keyof Rules;
 
 const DISCOVERY = "a follower that joins a leader";
 const REQUEST = "a request, such as --set requests=1";
-const EQUAL_EPOCH =
-  "a follower that is offered an epoch which it has already promised, such as with --nodes 3 --faults disconnect=1";
 
 /** The bounds or faults that each rule needs. */
 const NEEDS: { readonly [Rule in Name]: string } = {
@@ -16,9 +14,8 @@ const NEEDS: { readonly [Rule in Name]: string } = {
   mayCommit: REQUEST,
   newEpoch: DISCOVERY,
   promised: DISCOVERY,
-  equalEpoch: EQUAL_EPOCH,
-  followsEqualEpoch: EQUAL_EPOCH,
-  countsEqualEpoch: EQUAL_EPOCH,
+  equalEpoch:
+    "a follower that is offered an epoch which it has already promised, such as with --nodes 3 --faults disconnect=1",
   isMoreRecent: DISCOVERY,
   writes: DISCOVERY,
   getsProposals: REQUEST,

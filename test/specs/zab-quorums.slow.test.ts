@@ -28,11 +28,23 @@ test.each<Values>([{}, { lazy: true }, { election: "fast" }, { calm: true }])(
   },
 );
 
-test.each([
-  ["a number", (count: number, size = 2) => count >= size],
-  ["a flag", (count: number, isLax = false) => isLax || count >= 2],
-  ["the servers", (_: number, servers = Set<Node>()) => servers.size >= 2],
-])("a rule may have a default argument for %s", (_, mayCommit) => {
+test.each<[string, (count: number, own?: never) => boolean]>([
+  ["a number", (count: number, size: number = 2) => count >= size],
+  ["a flag", (count: number, isLax: boolean = false) => isLax || count >= 2],
+  ["an optional number", (count: number, size?: number) => count >= (size ?? 2)],
+])("a rule that takes its second argument for %s is refused", (_, mayCommit) => {
+  // @ts-expect-error The compiler refuses such a rule too.
+  const define = () => defineZab({ name: "mine", change: { rules: () => ({ mayCommit }) } });
+  expect(() => firstFailure(define(), {})).toThrow(
+    "mine: the second parameter of mayCommit gets the set of servers, but the rule uses it for another value",
+  );
+});
+
+test.each<[string, QuorumTest]>([
+  ["a default", (_, servers = Set<Node>()) => servers.size >= 2],
+  ["the count", (count, servers) => (servers?.size ?? count) >= 2],
+  ["nothing", (_, servers) => servers!.size >= 2],
+])("a rule may read the servers, and replace missing ones with %s", (_, mayCommit) => {
   const spec = defineZab({ name: "mine", change: { rules: () => ({ mayCommit }) } });
   expect(firstFailure(spec, { nodes: 2, requests: 1, disconnect: 0 })).toBeNull();
 });

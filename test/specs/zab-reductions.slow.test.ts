@@ -70,8 +70,8 @@ describe("a shortcut is off if its argument does not apply", () => {
   });
 
   test("with a version of the protocol in which an epoch can have two leaders", () => {
-    expect(offWith({ ...paper, countsEqualEpoch: true })).toEqual(["payload"]);
-    expect(offWith({ ...paper, followsEqualEpoch: false })).toEqual([]);
+    expect(offWith({ ...paper, equalEpoch: "counted" })).toEqual(["payload"]);
+    expect(offWith({ ...paper, equalEpoch: "strict" })).toEqual([]);
   });
 
   test("with unreduced=all, which is refused where joining must stay on", () => {

@@ -32,8 +32,6 @@ const REPLACEMENTS: Replacements = {
     "also as current": (me, epoch) => me.merge({ acceptedEpoch: epoch, currentEpoch: epoch }),
   },
   equalEpoch: { strict: "strict", counted: "counted" },
-  followsEqualEpoch: { false: false },
-  countsEqualEpoch: { true: true },
   isMoreRecent: {
     never: () => false,
     always: () => true,
