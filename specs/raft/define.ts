@@ -66,17 +66,13 @@ const PARAMETERS = {
     default: "none",
     meaning: "a seeded bug; see raft/bugs.ts and raft/modules/bugs.ts",
   }),
-};
-
-/** A variant may have a parameter of its own with one of these names, which then takes the place of this one. */
-const REPLACEABLE = {
   learnIgnored: flag({
     default: false,
     meaning: "learn which messages can have no effect, in place of the shortcut ignored",
   }),
 };
 
-type Values = ParameterValues<typeof PARAMETERS> & Partial<ParameterValues<typeof REPLACEABLE>>;
+type Values = ParameterValues<typeof PARAMETERS>;
 
 const either = (names: readonly string[]): string => names.map((name) => `${name}=true`).join(" or ");
 
@@ -144,23 +140,11 @@ export function defineRaft<A = unknown, P extends Parameters = NoParameters>(
   const { defaults = {}, parameters: own = {}, modules = [], change, startAfter, ...about } = variant;
   expectKnown(about, "has the key", Object.keys(about), KEYS);
   checkOwnParameters(about.name, own, { nodes: PARAMETERS.nodes }, [modules, change]);
-  const { learnIgnored: replaceable, ...packaged } = withDefaults(
-    about.name,
-    { ...PARAMETERS, ...REPLACEABLE },
-    defaults,
-    "raft-modules.ts",
-  );
-  const parameters = { ...packaged, learnIgnored: replaceable, ...withOwn(packaged, own) };
+  const parameters = withOwn(withDefaults(about.name, PARAMETERS, defaults, "raft-modules.ts"), own);
   const shared = { ...about, assumptions: aboutPackaged<Values>(ASSUMPTIONS, own) };
   const all = (p: Values) => p as Values & ParameterValues<P>;
   const model = (m: Model, p: Values, changes: readonly AnyFeature[] = []): void => {
-    const learnIgnored = Object.hasOwn(own, "learnIgnored") ? undefined : p.learnIgnored;
-    declareRaft(m, hidingOwn(p, own), {
-      own: partFor(modules, all(p)),
-      changes,
-      prefix: startAfter,
-      learnIgnored,
-    });
+    declareRaft(m, hidingOwn(p, own), { own: partFor(modules, all(p)), changes, prefix: startAfter });
     declareTakenParameters(m, PARAMETERS, own);
     if (startAfter !== undefined) m.startAfter(startAfter);
   };
@@ -183,10 +167,9 @@ interface Parts {
   readonly own: readonly AnyFeature[];
   readonly changes: readonly AnyFeature[];
   readonly prefix: readonly string[] | undefined;
-  readonly learnIgnored: boolean | undefined;
 }
 
-function declareRaft(m: Model, p: Values, { prefix, learnIgnored, ...given }: Parts): void {
+function declareRaft(m: Model, p: Values, { prefix, ...given }: Parts): void {
   const nodes = m.scalarset("node", p.nodes);
   const paper = paperRules(nodes);
   const switched = [...declareModules(m, p, p.chunks > 0), ...storageModules(p)];
@@ -205,8 +188,10 @@ function declareRaft(m: Model, p: Values, { prefix, learnIgnored, ...given }: Pa
   const added = [...own, ...bugs, ...changes];
   const { rules: final, replacements = [] } = combined(rules, all);
   const replaced = replacements.filter(({ by }) => added.includes(by)).map(({ name }) => name);
-  const ownFeatures = features.filter((_, at) => supplied.includes(all[at]));
-  const withOwnNames = features.filter((one, at) => ownFeatures.includes(one) && !packaged.includes(all[at]));
+  const ownFeatures = features.filter((_, at) => supplied.includes(all[at]!));
+  const withOwnNames = features.filter(
+    (one, at) => ownFeatures.includes(one) && !packaged.includes(all[at]!),
+  );
   const cluster = declareCluster(m, nodes, {
     ...p,
     rules,
@@ -216,7 +201,7 @@ function declareRaft(m: Model, p: Values, { prefix, learnIgnored, ...given }: Pa
     watchedRules: [...changedRules(rules), ...replaced],
     prefix,
     hasOnlyFeatures: true,
-    variant: { ownFeatures, withOwnNames, learnIgnored },
+    variant: { ownFeatures, withOwnNames, learnIgnored: p.learnIgnored },
   });
   declareRounds(m, cluster, all);
   const environment = m.faults(nodes, { crash: p.crash, restart: p.restart, powerLoss: p.powerLoss });

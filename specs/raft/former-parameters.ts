@@ -1,5 +1,5 @@
 /**
- * Two parameters that `unreduced` of raft.ts has replaced. Stored commands and scenarios may still name them.
+ * Two parameters that `unreduced` of raft.ts has replaced. Stored searches and scenarios name them.
  * Checkpoints of 0.6.0 and later list this file, and continue only while raft.ts imports it.
  */
 export const FORMER_VALUES = {

@@ -10,8 +10,6 @@ export interface ClusterOptions {
   readonly rules: StatedRules & Partial<Rules>;
   /** Features apply in order: each one changes the rules that result from the features before it. */
   readonly features?: readonly AnyFeature[];
-  /** Rules that a feature violates without replacing them. Any reduction that needs such a rule is switched off. */
-  readonly broken?: readonly (keyof Rules)[];
   /** Fault budgets by name; usually the spec's parameters. A fault known to `m.hasFault` may be left out. */
   readonly faults?: object;
   /** Set this if servers can restart, but not through the faults restart, powerLoss, amnesia or corruption. */
@@ -73,8 +71,8 @@ export interface VariantOptions {
   readonly ownFeatures: readonly AnyFeature[];
   /** Those of them that are not packaged. Their names take precedence; see `m.ownNames`. */
   readonly withOwnNames?: readonly AnyFeature[];
-  /** The parameter `learnIgnored`; undefined if the variant has a parameter of its own with that name. */
-  readonly learnIgnored: boolean | undefined;
+  /** The parameter `learnIgnored`. */
+  readonly learnIgnored: boolean;
 }
 
 /** The response to an AppendEntries whose term is not stale. */

@@ -47,10 +47,6 @@ export interface Plan extends Combined {
   readonly isPapers: boolean;
 }
 
-/** Returns an option only if it is an object. Any other value is a spec's parameter that has the option's name. */
-const unlessParameter = <T extends object>(option: T | undefined): T | undefined =>
-  typeof option === "object" ? option : undefined;
-
 /** Returns the names of the given options that change the effect of a step. */
 const hooksIn = (options: ClusterOptions): string[] =>
   (["led", "appended", "store"] as const).filter((name) => options[name] !== undefined);
@@ -93,11 +89,11 @@ function combinedWatching(
   nodes: IdSet<Node> | undefined,
   combine: (features: readonly AnyFeature[]) => Combined,
 ): Combined & Pick<Plan, "watching" | "watchers"> {
-  const features = unlessParameter(options.features) ?? [];
+  const features = options.features ?? [];
   const all = combine(features);
-  if (nodes === undefined || unlessParameter(options.prefix) !== undefined) return all;
+  if (nodes === undefined || options.prefix !== undefined) return all;
   // The `declare` of any other feature may use the spec's own `m`, so a trial call would declare everything twice.
-  const { ownFeatures = [] } = unlessParameter(options.variant) ?? {};
+  const { ownFeatures = [] } = options.variant ?? {};
   const added = features.map((one) => (ownFeatures.includes(one) ? invariantsOf(one, nodes, all) : null));
   const watching = features.filter((_, at) => added[at] !== null);
   if (watching.length === 0 || m.isModelOf("0.6.0")) return all;
@@ -117,21 +113,19 @@ const KEPT_FOR_PREFIX =
 
 /** Without `nodes`, the plan does not probe which fields the replaced rules read. */
 export function planOf(m: Model, options: ClusterOptions, nodes?: IdSet<Node>): Plan {
-  const { unreduced = "nothing", heartbeats = true } = options;
+  const { unreduced = "nothing", heartbeats = true, features = [], faults = {} } = options;
   const core = { ...PAPER, ...options.rules };
-  const features = unlessParameter(options.features) ?? [];
-  const faults = unlessParameter(options.faults);
   const has = (...names: readonly string[]): boolean =>
-    hasFault(faults ?? {}, ...names) || names.some((name) => m.hasFault(name));
+    hasFault(faults, ...names) || names.some((name) => m.hasFault(name));
   const losesData =
     has("amnesia", "corruption") || m.hasFaultAction("amnesia") || m.hasFaultAction("corruption");
   // A server that comes back with an empty or corrupt disk violates the paper's rule for restarts.
-  const broken = [...(losesData ? ["restarted"] : []), ...(unlessParameter(options.broken) ?? [])];
+  const broken = losesData ? ["restarted"] : [];
   const changed = changedRules(core);
   const combine = (some: readonly AnyFeature[]): Combined => combined(core, some, [...changed, ...broken]);
   const first = combinedWatching(m, options, nodes, combine);
   const observable = nodes === undefined ? [] : observedIn(m, options, first, nodes);
-  const keepsSending = needsSending(unlessParameter(options.prefix) ?? []);
+  const keepsSending = needsSending(options.prefix ?? []);
   const observed = observable.filter((reduction) => reduction !== "sending" || !keepsSending);
   const groundsWithout = (
     { replaced, undone }: Combined,
@@ -152,7 +146,7 @@ export function planOf(m: Model, options: ClusterOptions, nodes?: IdSet<Node>): 
     unclaimed.includes(one) ? { ...one, keeps: allReductions() } : one,
   );
   const ifClaimed = groundsWithout(unclaimed.length === 0 ? first : combine(claiming));
-  const { ownFeatures = [], learnIgnored } = unlessParameter(options.variant) ?? {};
+  const { ownFeatures = [], learnIgnored } = options.variant ?? {};
   const isSound = (name: Reduction): boolean =>
     (name === "ignored" && learnIgnored === true) || groundsWithout(first).reduces(name);
   const remedyFor = (name: Reduction): string | undefined => {
@@ -169,7 +163,7 @@ export function planOf(m: Model, options: ClusterOptions, nodes?: IdSet<Node>): 
   const isUncapped = sendsHeartbeats && isOfPaper(core, "commitFor");
   // Combine the rules a second time, so that features see the same leaderCommit as followers do.
   const final = combined(isUncapped ? withoutCap(core) : core, features);
-  noteUnusedRules(m, final.rules, unlessParameter(options.watchedRules) ?? [], core);
+  noteUnusedRules(m, final.rules, options.watchedRules ?? [], core);
   const seesVotes = m.isSeen("HandleRequestVote") || m.isSeen("HandleRequestVoteResponse");
   const needsRefusals = final.seesRefusals || unreduced === "all" || seesVotes;
   const settling = ownFeatures.filter(({ settles }) => settles !== undefined);

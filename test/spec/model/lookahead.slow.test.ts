@@ -45,7 +45,7 @@ function ownRaft(m: Model, more: object = {}): void {
 }
 
 test("a cluster needs no faults and no properties, and then has no reduction that rests on them", () => {
-  const model = modelOf((m) => ownRaft(m, { broken: true, features: 2, faults: 1, restarts: true }));
+  const model = modelOf((m) => ownRaft(m, { restarts: true }));
   expect(model.shortcutPremises).toEqual([]);
   expect(explore(model, { deadlock: false }).violations).toEqual([]);
 });
@@ -90,7 +90,6 @@ test("an ensemble obeys equalEpoch and unreduced, and has no reduction whose pro
     expect(model.shortcutPremises).toEqual([]);
     return explore(model, { deadlock: false, audit: false }).distinct;
   };
-  expect(search({ equalEpoch: "strict" })).toBe(search({ followsEqualEpoch: false }));
   expect(search({ equalEpoch: "strict" })).not.toBe(search({}));
   expect(search({}, "joining")).toBeGreaterThan(search({}));
 });
