@@ -10,7 +10,7 @@ import { quoted } from "../../report/assumptions.ts";
 import type { DeclaredModel, RunInfo } from "../../report/run-info.ts";
 
 export interface Original {
-  /** The path in specs/. Projects still have copies of plain/raft.ts and plain/zab.ts, which 0.10.0 was the last to have. */
+  /** The path in specs/. */
   readonly spec: string;
   /** The pattern of `dscheck init` that has the same protocol without shortcuts. */
   readonly pattern: string;

@@ -3,22 +3,15 @@ import { readFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { readOriginals } from "../../../src/check/shortcuts/edited-copy.ts";
 import { dscheck, Scratch } from "../../cli/binary.ts";
-import { removedSpec } from "../../compat/stored/removed-specs.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
-/** Some actions exist only with a setting. The first entry whose text occurs in the spec applies. */
-const SETTINGS_WITH_ALL_ACTIONS = [
-  ["progress: flag", "progress=true"],
-  ['"free"', "election=free"],
-];
-
 test.for(readOriginals())("the list of $spec has all its actions and simplifications", (original) => {
-  const text = removedSpec("0.10.0", original.spec) ?? readFileSync(`specs/${original.spec}`, "utf8");
+  const text = readFileSync(`specs/${original.spec}`, "utf8");
   const file = scratch.write(original.spec, text);
-  const setting = SETTINGS_WITH_ALL_ACTIONS.find(([declaration]) => text.includes(declaration));
-  const options = setting ? ["--set", setting[1]] : [];
+  // Some actions exist only with this setting.
+  const options = text.includes('"free"') ? ["--set", "election=free"] : [];
   const { actions } = JSON.parse(dscheck(["describe", file, ...options, "--format", "json"]).stdout);
   const names = actions.flatMap(({ name, fault }: { name: string; fault: unknown }) => (fault ? [] : name));
   expect(original.actions).toEqual(names);
