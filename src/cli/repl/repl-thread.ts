@@ -38,8 +38,6 @@ export interface ReplOpening {
   readonly path: ChoiceSequence;
   /** The names that expressions can use. */
   readonly names: readonly string[];
-  /** The last release of each former model of the spec. */
-  readonly formerModels: readonly string[];
 }
 
 // The user's expressions can change anything.
@@ -94,7 +92,6 @@ function use(loaded: LoadedModel, path: ChoiceSequence): ReplOpening {
       .map(([name, value]) => `${name}=${value}`),
     path,
     names: expressions.names(),
-    formerModels: [...loaded.model.formerModels],
   };
 }
 

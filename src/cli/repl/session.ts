@@ -14,7 +14,6 @@ import { paint, width } from "../../check/command-line/terminal.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { NoteLog } from "../../check/notes/note-log.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
-import { MODEL_OF } from "../../spec/variants/former-models.ts";
 import { type ChoiceSequence, linkText, type StateAnswer } from "../../viewer/explore/api.ts";
 import { COMMAND_NAMES, type CommandName, commandIn, helpLines, wrongLine } from "./commands.ts";
 import { replText } from "./repl-text.ts";
@@ -108,18 +107,6 @@ export class ReplSession {
     } finally {
       Atomics.store(this.#stop, 0, 0);
     }
-  }
-
-  /** The releases whose models could replace this one. There are none if a parameter has selected the model. */
-  get formerModels(): readonly string[] {
-    const { run, formerModels } = this.#opened;
-    return Object.hasOwn(run.parameters, MODEL_OF) ? [] : formerModels;
-  }
-
-  /** Executes `lines` without saving files, and then takes `step`. Returns false if that is no step. Throws like `run`. */
-  async takesAfter(lines: readonly string[], step: string): Promise<boolean> {
-    for (const line of lines) if (this.#commandIn(line.trim())?.name !== "save") await this.run(line);
-    return this.#takeStep(step.trim());
   }
 
   /** Returns the completions of a line in the form that readline expects. */

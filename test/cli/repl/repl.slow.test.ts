@@ -349,20 +349,10 @@ test("no temporary file is left", () => {
   expect(readdirSync(join(scratch.directory, "tmp"))).toEqual([".keep"]);
 });
 
-describe("a script with a step of a former model", () => {
+test("a script takes a step of a former model only if a parameter selects that model", () => {
   const model = `if (m.isModelOf("0.6.0")) m.action("Reset", {}, (s) => s.get(on) && s.set(on, false));`;
-  const script = (commands: readonly string[], ...words: string[]) =>
-    repl([scratch.write("former.ts", specText({ model })), ...words], commands);
-
-  test("starts again on that model, and says so", () => {
-    const { code, stdout } = script(["Switch", "Reset", "Switch", "link"]);
-    expect(stdout).toContain("Line 2 needs the model that the spec had in dscheck 0.6.0");
-    expect(stdout).toMatch(/ 3 {2}Switch.*--set model-of=0\.6\.0/s);
-    expect(code).toBe(0);
-  });
-
-  test("fails if that model does not take the step either, or if a parameter has selected the model", () => {
-    expect(script(["Reset"]).stderr).toContain("line 1: Reset is not defined");
-    expect(script(["Switch", "Reset"], "--set", "model-of=0.7.0").stderr).toContain("line 2: Reset");
-  });
+  const script = (...words: string[]) =>
+    repl([scratch.write("former.ts", specText({ model })), ...words], ["Switch", "Reset"]);
+  expect(script().stderr).toContain("line 2: Reset is not defined");
+  expect(script("--set", "model-of=0.6.0").code).toBe(0);
 });
