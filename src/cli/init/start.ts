@@ -45,11 +45,9 @@ export async function startOf(patternId: string | undefined): Promise<Starter> {
   return { spec: SPEC, files: [file], config: CONFIG, purposes: PURPOSES, firstCheck: [SPEC] };
 }
 
-/** The name of a paper's spec may omit its prefix: `raft` is `paper-raft`. */
 async function findExample(id: string): Promise<Pattern | Protocol> {
   const examples = [...PAPER_PROTOCOLS, ...(await readPatterns())];
-  const name = id.toLowerCase();
-  const found = examples.find((example) => [name, `paper-${name}`].includes(example.id));
+  const found = examples.find((example) => example.id === id.toLowerCase());
   if (found !== undefined) return found;
   const ids = examples.map((example) => example.id).join(", ");
   throw wrongOption(`--pattern ${id}: unknown pattern; choose one of ${ids}`);

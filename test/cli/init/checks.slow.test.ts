@@ -8,7 +8,7 @@ import patterns from "../../../specs/patterns/index.ts";
 import type { Config } from "../../../src/changes/gate/config.ts";
 import { loadDefaultExport } from "../../../src/check/load/load-spec.ts";
 import { PAPER_PROTOCOLS } from "../../../src/cli/init/paper-protocols.ts";
-import { type Starter, startOf } from "../../../src/cli/init/start.ts";
+import type { Starter } from "../../../src/cli/init/start.ts";
 import type { Spec } from "../../../src/spec/define-spec.ts";
 import { Scratch } from "../binary.ts";
 import { withEdits } from "./mistakes/mistake.ts";
@@ -25,10 +25,6 @@ async function loaded(start: Starter) {
 test("each pattern has seeded mistakes", () => {
   const ids = [...PAPER_PROTOCOLS, ...patterns].map(({ id }) => id);
   expect(Object.keys(MISTAKES)).toEqual(ids);
-});
-
-test.each(["raft", "zab", "vr", "paxos"])("--pattern %s gives the paper's spec", async (name) => {
-  expect(await startOf(name)).toEqual(await startOf(`paper-${name}`));
 });
 
 test.each(PROJECTS)("each check of $id has a mistake that fits the spec", ({ start, mistakes }) => {

@@ -191,7 +191,7 @@ Next
   expect(readdirSync(at(".github/workflows"))).toEqual(["dscheck.yml"]);
 });
 
-test.each([[[]], [["--pattern", "raft"]], [["--pattern", "lease"]]])(
+test.each([[[]], [["--pattern", "paper-raft"]], [["--pattern", "lease"]]])(
   "the README of %j explains each check, beside a project's own",
   (words) => {
     scratch.write("README.md", "Mine\n");
