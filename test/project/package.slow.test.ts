@@ -17,7 +17,6 @@ const BUNDLED = [
   "dist/native.mjs",
   ...["explore.js", "viewer.css", "viewer.js"].map((name) => `dist/viewer/${name}`),
   "dist/check/types/immutable.d.cts",
-  ...["driver", "expanding", "storage_claim", "storage_files"].map((name) => `dist/check/spark/${name}.py`),
 ];
 
 const scratch = new Scratch();

@@ -85,7 +85,7 @@ test("a session that another process owns", async () => {
   const directory = mkdtempSync(join(tmpdir(), "dscheck-session-"));
   const socket = join(directory, "socket");
   const starting = startSpark([], `session:${socket}`);
-  const notebook = promisify(execFile)("python3", ["-c", NOTEBOOK, path("dist/check/spark"), socket]);
+  const notebook = promisify(execFile)("python3", ["-c", NOTEBOOK, path("dist/spark"), socket]);
   const spark = await starting;
   try {
     expect(await spark.check(RAFT, RAFT_OPTIONS)).toEqual(await inMemory(RAFT, RAFT_OPTIONS));

@@ -36,7 +36,7 @@ const directory = mkdtempSync(join(tmpdir(), "dscheck-session-"));
 let notebook: ChildProcess;
 let ended: Promise<unknown>;
 beforeAll(() => {
-  notebook = spawn("python3", ["-c", NOTEBOOK, path("dist/check/spark")], {
+  notebook = spawn("python3", ["-c", NOTEBOOK, path("dist/spark")], {
     env: { ...process.env, COUNT_EXECUTOR: "1" },
     stdio: ["pipe", "ignore", "ignore"],
   });
