@@ -315,9 +315,8 @@ export interface SearchResult {
     /** With violations: the value for `--repeat`, and how much of each budget the traces spend. */
     readonly repeat?: string;
     readonly spent?: Readonly<Record<string, number>>;
-    // The members are spelled out, because the recorded types of the releases list them here.
     /** The lowest parameters that show the violation, and the command that searches with them. */
-    readonly exhaustive?: { readonly [Field in keyof RepairCheckSearch]: RepairCheckSearch[Field] };
+    readonly exhaustive?: RepairCheckSearch;
     /** Only in reports of 0.10.0 and earlier: the exhaustive searches of `--vary`. */
     readonly neighbours?: readonly SearchedNeighbour[];
     /** Set if a trace keeps the messages that `m.ignore` drops. */
