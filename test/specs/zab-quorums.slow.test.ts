@@ -1,11 +1,15 @@
 /** Zab's quorum rules get the servers. */
 import { assert } from "dscheck";
 import { Set } from "immutable";
-import { expect, test } from "vitest";
+import { afterAll, expect, test } from "vitest";
 import { defineZab } from "../../specs/zab/define.ts";
 import type { QuorumTest } from "../../specs/zab/protocol.ts";
 import type { Node } from "../../specs/zab/server.ts";
+import { dscheck, Scratch } from "../cli/binary.ts";
 import { firstFailure, type Values } from "../nightly/comparison.ts";
+
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
 
 const withQuorums = (isQuorum: QuorumTest, mayCommit = isQuorum) =>
   defineZab({
@@ -38,6 +42,13 @@ test.each<[string, (count: number, own?: never) => boolean]>([
   expect(() => firstFailure(define(), {})).toThrow(
     "mine: the second parameter of mayCommit gets the set of servers, but the rule uses it for another value",
   );
+});
+
+test("the command prints the remedy for such a rule, and not the one for a comparison of sets", () => {
+  const text = `import { defineZab } from "dscheck/specs/zab/define.ts";
+export default defineZab({ name: "mine", change: { rules: () => ({ isQuorum: (count, size = 2) => count >= size }) } });`;
+  const { code, stderr } = dscheck([scratch.write("mine.ts", text)]);
+  expect([code, stderr]).toEqual([150, expect.stringContaining("make that value a constant")]);
 });
 
 test.each<[string, QuorumTest]>([
