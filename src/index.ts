@@ -11,7 +11,7 @@ export {
   type ExpectedCounts,
   type RecordedCheck,
 } from "./changes/gate/config.ts";
-export { defineRefinement, type RefinementMap } from "./check/refinement/map.ts";
+export { defineRefinement, type Refinement, type RefinementMap } from "./check/refinement/map.ts";
 export { assertHolds, type CheckOptions, type CheckReport, check } from "./check.ts";
 export type { Pattern } from "./cli/bugs/patterns.ts";
 export type { BugRun, PublishedBug } from "./cli/bugs/registry.ts";

@@ -33,7 +33,18 @@ export type {
 export type { Model } from "./model/model.ts";
 export type { NetworkOptions } from "./model/options.ts";
 export type { NetworkKind } from "./networks.ts";
-export { choice, faultBudget, flag, integer, type ParameterValues, text } from "./parameters.ts";
+export {
+  type ChoiceParameter,
+  choice,
+  type FlagParameter,
+  faultBudget,
+  flag,
+  type IntegerParameter,
+  integer,
+  type ParameterValues,
+  type TextParameter,
+  text,
+} from "./parameters.ts";
 export { restarted } from "./state/restart.ts";
 export type { Outcome, State, StateView } from "./state/state.ts";
 export type {

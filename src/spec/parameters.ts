@@ -13,6 +13,7 @@ interface Common<T> {
   readonly meaning: string;
 }
 
+/** The result of `integer` and `faultBudget`. */
 export interface IntegerParameter extends Common<number> {
   readonly type: "integer";
   readonly min: number;
@@ -26,15 +27,18 @@ export interface IntegerParameter extends Common<number> {
   readonly simulateUnless?: readonly string[];
 }
 
+/** The result of `flag`. */
 export interface FlagParameter extends Common<boolean> {
   readonly type: "flag";
 }
 
+/** The result of `choice`. */
 export interface ChoiceParameter<T extends string = string> extends Common<T> {
   readonly type: "choice";
   readonly choices: readonly T[];
 }
 
+/** The result of `text`. */
 export interface TextParameter extends Common<string> {
   readonly type: "text";
 }

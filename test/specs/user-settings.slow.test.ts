@@ -17,7 +17,22 @@ function compiler(...words: string[]) {
   return { status, stdout };
 }
 
-test("the public files and the specs to run compile with the settings of tsc --init", () => {
+/** These settings include `declaration`, for which the package must export the type of each export of a user. */
+const USER = `
+import { choice, defineRefinement, flag, integer, text } from "dscheck";
+import { defineRaft } from "dscheck/specs/raft/define.ts";
+
+export default defineRaft({ name: "mine" });
+export const parameters = {
+  size: integer({ default: 1, meaning: "a value" }),
+  isOn: flag({ default: true, meaning: "a value" }),
+  mode: choice(["a", "b"], { default: "a", meaning: "a value" }),
+  label: text({ default: "", meaning: "a value" }),
+};
+export const refine = (map: Parameters<typeof defineRefinement>[0]) => defineRefinement(map);
+`;
+
+test("the public files, the specs to run and a variant compile with the settings of tsc --init", () => {
   const linked = (page: string, link: RegExp) =>
     [...readFileSync(page, "utf8").matchAll(link)].map(([, file]) => file);
   const files = [
@@ -27,6 +42,7 @@ test("the public files and the specs to run compile with the settings of tsc --i
   expect(files).toEqual(expect.arrayContaining(["raft/define.ts", "zab.ts"]));
   scratch.write("package.json", JSON.stringify({ type: "module" }));
   scratch.write("main.ts", files.map((file) => `import "dscheck/specs/${file}";\n`).join(""));
+  scratch.write("mine.ts", USER);
   install(process.cwd(), scratch.directory);
   expect(compiler("--init").status).toBe(0);
   expect(compiler("--noEmit", "--allowImportingTsExtensions")).toEqual({ status: 0, stdout: "" });
