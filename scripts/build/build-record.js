@@ -13,7 +13,15 @@ const RECORD = "node_modules/.cache/dscheck-build.json";
 /** npm's list of installed packages. If it is missing, the build is never skipped. */
 const INSTALLED = "node_modules/.package-lock.json";
 
-const SOURCES = ["src", "scripts/build", "package.json", "tsconfig.json", "tsconfig.build.json", INSTALLED];
+const SOURCES = [
+  "src",
+  "specs",
+  "scripts/build",
+  "package.json",
+  "tsconfig.json",
+  "tsconfig.build.json",
+  INSTALLED,
+];
 
 /** @param {string} root */
 export function sourcesHash(root) {

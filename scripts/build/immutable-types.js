@@ -1,9 +1,9 @@
 /**
- * Creates the declarations of Immutable.js that the type check of a spec uses (src/check/types). They differ from the
+ * Writes the declarations of Immutable.js that the type check of a spec uses (src/check/types). They differ from the
  * package's own only by `out` on the type parameters of the collections. Without these annotations, the compiler
  * spends seconds on inferring that the collections are covariant.
  */
-import { readFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 const COLLECTION =
@@ -29,9 +29,14 @@ export function withVariance(declarations) {
 }
 
 /** @param {string} root */
-export function immutableTypes(root) {
+export function writeImmutableTypes(root) {
   const directory = join(root, "node_modules/immutable");
   const licence = readFileSync(join(directory, "LICENSE"), "utf8");
   const declarations = readFileSync(join(directory, "dist/immutable.d.ts"), "utf8");
-  return `/*\n${licence}*/\n${withVariance(declarations)}`;
+  mkdirSync(join(root, "dist/check/types"), { recursive: true });
+  // The declarations describe a CommonJS module, which needs this extension in a package of ES modules.
+  writeFileSync(
+    join(root, "dist/check/types/immutable.d.cts"),
+    `/*\n${licence}*/\n${withVariance(declarations)}`,
+  );
 }

@@ -11,7 +11,7 @@ const RELATIVE_IMPORT = /\b(?:from |import |import\()["'](\.[^"']+)\.[jt]s["']/g
 
 /**
  * @param {string} dist
- * @param {readonly string[]} built the files that the compiler has not written, relative to dist
+ * @param {readonly string[]} built the other files of the package, relative to dist
  */
 export function writeNpmIgnores(dist, built) {
   const kept = [...built.map((name) => join(dist, name)), ...withImports(join(dist, "index.d.ts"))];

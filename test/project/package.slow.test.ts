@@ -13,6 +13,7 @@ import { COMPILER } from "../support/compiler.ts";
 const INSTALL_MS = 180_000;
 /** Made by scripts/build, not by the compiler. */
 const BUNDLED = [
+  "dist/specs/raft/define.d.ts",
   "dist/native.cjs",
   "dist/native.mjs",
   ...["explore.js", "viewer.css", "viewer.js"].map((name) => `dist/viewer/${name}`),
@@ -168,7 +169,9 @@ test("the links in its documents lead to packed files, and --help gives the path
 
 test("its dist matches the compiled src; otherwise run npm run clean && npm run build", () => {
   const strays = packed
-    .filter((file) => file.startsWith("dist/") && !BUNDLED.includes(file) && !file.startsWith("dist/chunks/"))
+    .filter(
+      (file) => file.startsWith("dist/") && !BUNDLED.includes(file) && !/^dist\/(chunks|specs)\//.test(file),
+    )
     .filter(
       (file) => !existsSync(join(ROOT, file.replace(/^dist/, "src").replace(/(\.d\.ts|\.js)$/, ".ts"))),
     );

@@ -1,6 +1,7 @@
-/** A user's compiler checks the imported files of `specs` with the user's settings, which are stricter than ours. */
+/** A user's compiler finds no error in the package, although the settings of `tsc --init` are stricter than ours. */
 import { spawnSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { Scratch } from "../cli/binary.ts";
 import { COMPILER } from "../support/compiler.ts";
@@ -29,6 +30,8 @@ export const parameters = {
   mode: choice(["a", "b"], { default: "a", meaning: "a value" }),
   label: text({ default: "", meaning: "a value" }),
 };
+// @ts-expect-error: the packaged Raft has types, and this rule is a function
+export const wrong = defineRaft({ name: "wrong", change: { rules: () => ({ isUpToDate: 1 }) } });
 export const refine = (map: Parameters<typeof defineRefinement>[0]) => defineRefinement(map);
 `;
 
@@ -45,5 +48,9 @@ test("the public files, the specs to run and a variant compile with the settings
   scratch.write("mine.ts", USER);
   install(process.cwd(), scratch.directory);
   expect(compiler("--init").status).toBe(0);
+  expect(compiler()).toEqual({ status: 0, stdout: "" });
+  expect(compiler("--skipLibCheck", "false")).toEqual({ status: 0, stdout: "" });
+  // A user may copy a packaged spec, so its source must compile too.
+  rmSync(join(scratch.directory, "node_modules/dscheck/dist/specs"), { recursive: true });
   expect(compiler("--noEmit", "--allowImportingTsExtensions")).toEqual({ status: 0, stdout: "" });
 });

@@ -10,6 +10,7 @@ const FILES = {
   "tsconfig.json": "{}",
   "tsconfig.build.json": "{}",
   "scripts/build/pack.js": "",
+  "specs/one.ts": "",
   "src/one.ts": "export const one = 1;",
   "src/deep/two.ts": "export const two = 2;",
   "node_modules/.package-lock.json": '{ "immutable": "5.2.1" }',
