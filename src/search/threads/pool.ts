@@ -105,7 +105,7 @@ class Thread {
         error === null ? resolve(worker) : reject(error),
       ),
     );
-    this.#withWorker((worker) => this.#listenTo(worker));
+    void this.#withWorker((worker) => this.#listenTo(worker));
   }
 
   assign(job: RunningJob | null): void {
@@ -114,11 +114,11 @@ class Thread {
   }
 
   keepAlive(isKept: boolean): void {
-    this.#withWorker((worker) => (isKept ? worker.ref() : worker.unref()));
+    void this.#withWorker((worker) => (isKept ? worker.ref() : worker.unref()));
   }
 
   send(sent: ToHost): void {
-    this.#withWorker((worker) => worker.postMessage(sent));
+    void this.#withWorker((worker) => worker.postMessage(sent));
   }
 
   async end(): Promise<void> {
