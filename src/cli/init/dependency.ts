@@ -33,6 +33,7 @@ interface Manifest {
   /** Only releases to the registry have this field. */
   readonly published?: boolean;
   readonly workspaces?: unknown;
+  readonly packageManager?: string;
   readonly files?: readonly string[];
   readonly dependencies?: Readonly<Record<string, string>>;
   readonly devDependencies?: Readonly<Record<string, string>>;

@@ -1,5 +1,9 @@
 /** The commands and settings of npm, pnpm and Yarn. */
 import { shellWord } from "../../base/os/shell.ts";
+import { manifestIn } from "./dependency.ts";
+
+/** Returns the text of a file beside the lock file, or "". */
+type TextOf = (path: string) => string;
 
 export interface PackageManager {
   readonly name: string;
@@ -7,8 +11,8 @@ export interface PackageManager {
   readonly lockFile: string;
   /** The command that adds a development dependency. */
   readonly add: string;
-  /** The commands that a workflow runs first, to install the dependencies. */
-  readonly setUp: readonly string[];
+  /** The commands that a workflow runs first, to install the package manager and the dependencies. */
+  readonly setUp: (textOf: TextOf) => readonly string[];
   /** The prefix that runs a dependency's binary, such as `npx`. */
   readonly run: string;
   /** Replaces `run` in a workflow, if `run` would download a missing package there without asking. */
@@ -21,15 +25,15 @@ interface Setting {
   /** The command that applies the setting without changing other settings. */
   readonly command: string;
   readonly why: string;
-  /** Whether the setting is already applied or not needed. `textOf` returns the text of a file beside the lock file, or "". */
-  readonly isMade: (textOf: (path: string) => string) => boolean;
+  /** Whether the setting is already applied or not needed. */
+  readonly isMade: (textOf: TextOf) => boolean;
 }
 
 export const NPM: PackageManager = {
   name: "npm",
   lockFile: "package-lock.json",
   add: "npm install --save-dev",
-  setUp: ["npm ci"],
+  setUp: () => ["npm ci"],
   run: "npx",
   runInstalled: "npx --no --",
 };
@@ -40,7 +44,7 @@ export const MANAGERS: readonly PackageManager[] = [
     name: "pnpm",
     lockFile: "pnpm-lock.yaml",
     add: "pnpm add --save-dev",
-    setUp: ["corepack enable", "pnpm install --frozen-lockfile"],
+    setUp: (textOf) => [installManager("pnpm", textOf), "pnpm install --frozen-lockfile"],
     run: "pnpm exec",
     setting: {
       command: `pnpm approve-builds ${shellWord("!esbuild")}`,
@@ -52,7 +56,10 @@ export const MANAGERS: readonly PackageManager[] = [
     name: "yarn",
     lockFile: "yarn.lock",
     add: "yarn add --dev",
-    setUp: ["corepack enable", "yarn install --immutable"],
+    setUp: (textOf) =>
+      isYarn1(textOf)
+        ? [installManager("yarn", textOf), "yarn install --frozen-lockfile"]
+        : [installManager("@yarnpkg/cli-dist", textOf), "yarn install --immutable"],
     run: "yarn run",
     setting: {
       command: "yarn config set nodeLinker node-modules",
@@ -60,8 +67,21 @@ export const MANAGERS: readonly PackageManager[] = [
       isMade: (textOf) =>
         /^nodeLinker: *["']?(?:node-modules|pnpm)\b/m.test(textOf(".yarnrc.yml")) ||
         // Yarn 1 does not use Plug'n'Play by default.
-        textOf("yarn.lock").includes("# yarn lockfile v1"),
+        isYarn1(textOf),
     },
   },
   NPM,
 ];
+
+function isYarn1(textOf: TextOf): boolean {
+  return textOf("yarn.lock").includes("# yarn lockfile v1");
+}
+
+/**
+ * Node.js comes with npm alone, so a workflow installs any other manager with npm. If the project names a version in
+ * `packageManager`, it installs the package corepack, whose commands `pnpm` and `yarn` run that version.
+ */
+function installManager(latest: string, textOf: TextOf): string {
+  const isPinned = manifestIn(textOf("package.json")).packageManager !== undefined;
+  return `npm install --global ${isPinned ? "corepack" : latest}`;
+}

@@ -149,12 +149,13 @@ ${uploadStep(folder)}
 `;
 }
 
-function setUpSteps({ manager, lockFolder }: Location): string {
+function setUpSteps({ root, manager, lockFolder }: Location): string {
+  const commands = manager.setUp(textsIn(join(root, lockFolder)));
   return `      - uses: actions/setup-node@v7
         with:
           node-version: 26
           package-manager-cache: false # that cache fails without a lock file at the repository's root
-${manager.setUp.map((command) => runStep(command, lockFolder)).join("\n")}`;
+${commands.map((command) => runStep(command, lockFolder)).join("\n")}`;
 }
 
 function uploadStep(folder: string): string {

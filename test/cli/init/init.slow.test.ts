@@ -281,27 +281,41 @@ interface Workflow {
   };
 }
 
+const GATE = "dscheck ci --max-seconds 1500 --weaker-label weaker-gate";
+
 test.each([
-  [null, ["npm ci", "npx --no -- dscheck ci --max-seconds 1500 --weaker-label weaker-gate"]],
-  [
-    "pnpm-lock.yaml",
-    [
-      "corepack enable",
-      "pnpm install --frozen-lockfile",
-      "pnpm exec dscheck ci --max-seconds 1500 --weaker-label weaker-gate",
-    ],
-  ],
-  [
-    "yarn.lock",
-    [
-      "corepack enable",
-      "yarn install --immutable",
-      "yarn run dscheck ci --max-seconds 1500 --weaker-label weaker-gate",
-    ],
-  ],
-])("the workflow runs the checks with the package manager of the project (%s)", (lockFile, commands) => {
-  if (lockFile !== null) scratch.write(lockFile, "");
-  scratch.write("package.json", '{ "devDependencies": { "dscheck": "2.0.0" } }');
+  { name: "npm", commands: ["npm ci", `npx --no -- ${GATE}`] },
+  {
+    name: "pnpm",
+    lockFile: "pnpm-lock.yaml",
+    commands: ["npm install --global pnpm", "pnpm install --frozen-lockfile", `pnpm exec ${GATE}`],
+  },
+  {
+    name: "a pinned pnpm",
+    lockFile: "pnpm-lock.yaml",
+    packageManager: "pnpm@10.18.0",
+    commands: ["npm install --global corepack", "pnpm install --frozen-lockfile", `pnpm exec ${GATE}`],
+  },
+  {
+    name: "Yarn 1",
+    lockFile: "yarn.lock",
+    lock: "# yarn lockfile v1\n",
+    commands: ["npm install --global yarn", "yarn install --frozen-lockfile", `yarn run ${GATE}`],
+  },
+  {
+    name: "the latest Yarn",
+    lockFile: "yarn.lock",
+    commands: ["npm install --global @yarnpkg/cli-dist", "yarn install --immutable", `yarn run ${GATE}`],
+  },
+  {
+    name: "a pinned Yarn",
+    lockFile: "yarn.lock",
+    packageManager: "yarn@4.9.4",
+    commands: ["npm install --global corepack", "yarn install --immutable", `yarn run ${GATE}`],
+  },
+])("the workflow runs the checks with $name", ({ lockFile, lock = "", packageManager, commands }) => {
+  if (lockFile !== undefined) scratch.write(lockFile, lock);
+  scratch.write("package.json", JSON.stringify({ packageManager, devDependencies: { dscheck: "2.0.0" } }));
   init();
   const workflow = parse(read(".github/workflows/dscheck.yml")) as Workflow;
   expect(workflow.permissions).toEqual({ contents: "read" });
