@@ -30,8 +30,9 @@ inputs:
     description: The directory to run in, relative to the workspace.
     default: .
   node-version:
-    description: The version of Node to set up. By default, the installed version is used.
-    default: ""
+    description: >-
+      The version of Node.js to set up, 26 or later. The later steps of the job use it too. Leave it empty to keep the installed version.
+    default: "26"
   cache:
     description: >-
       Whether to cache results and checkpoints between runs. Unchanged checks are then skipped, and unfinished checks resume.

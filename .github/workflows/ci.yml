@@ -20,13 +20,12 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: ["26"]
         shard: [quick, tools, slow-1/4, slow-2/4, slow-3/4, slow-4/4, suite]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: "26"
           cache: npm
       - run: .ci/run ${{ matrix.shard }}
 

@@ -29,7 +29,7 @@ function run(words: readonly string[], settings = {}) {
 describe.skipIf(NO_SHELL_SCRIPTS)(".ci/run", () => {
   test("the shards of the workflow each install, and together run every other command of both tiers once", () => {
     const { strategy, steps } = parse(textOf(".github/workflows/ci.yml")).jobs.test;
-    expect(Object.keys(strategy.matrix)).toEqual(["node", "shard"]);
+    expect(Object.keys(strategy.matrix)).toEqual(["shard"]);
     expect(steps.at(-1)).toEqual({ run: `.ci/run \${{ matrix.shard }}` });
     const afterInstalling = (...words: string[]): string[] => {
       const { status, commands } = run(words);

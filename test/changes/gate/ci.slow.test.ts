@@ -66,9 +66,10 @@ describe.skipIf(NO_SHELL_SCRIPTS)("the action, on a pull request that breaks a s
     ]);
   });
 
-  test("the cache, the reports and the findings are kept, also after a failure", () => {
+  test("Node.js 26 is set up, and the cache, reports and findings are kept even after a failure", () => {
     for (const { used } of [good, bad])
       expect(used.map((step) => [step.action, step.with])).toEqual([
+        ["actions/setup-node", expect.objectContaining({ "node-version": "26" })],
         ["actions/cache/restore", expect.objectContaining({ key: "dscheck-Linux-specs-matrix0-7-1-1" })],
         ["actions/cache/save", expect.objectContaining({ key: "dscheck-Linux-specs-matrix0-7-1-1" })],
         [
