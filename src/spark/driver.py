@@ -340,12 +340,12 @@ def answer(driver: Driver, asked: Json, data: bytes) -> Frame:
         head = {"partitions": [partition for partition, _ in rows], "lengths": [len(block) for _, block in rows]}
         return head, b"".join(block for _, block in rows)
     if do == "begin":
-        driver.begin(zip(asked["partitions"], parts_of(data, asked["lengths"])))
+        driver.begin(zip(asked["partitions"], parts_of(data, asked["lengths"]), strict=True))
         return {}, b""
     if do == "expand":
         return driver.expand(asked["level"], asked["widths"], asked["partitions"], asked["stores"]), b""
     parts = parts_of(data, asked["lengths"])
-    marked = driver.mark(asked["level"], asked["target"], list(zip(parts[::2], parts[1::2])))
+    marked = driver.mark(asked["level"], asked["target"], list(zip(parts[::2], parts[1::2], strict=True)))
     parts = [part for pair in marked for part in pair]
     return {"lengths": [len(part) for part in parts]}, b"".join(parts)
 
