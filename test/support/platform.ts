@@ -18,8 +18,5 @@ export const INTERRUPTED_OK = NO_SIGNALS ? null : 0;
 /** Wine sets this variable for each of its processes. */
 const IS_WINE = IS_WINDOWS && process.env.WINECONFIGDIR !== undefined;
 
-/** The `taskkill` of Wine 8 lacks the option /T, which ends the descendants of a process. */
-export const NO_TREE_KILL = IS_WINE;
-
 /** .ci/wine installs no git, and a Windows process cannot use the git of Linux. */
 export const NO_GIT = IS_WINE && spawnSync("git", ["--version"]).status !== 0;

@@ -7,7 +7,7 @@ import { describe, expect, test, vi } from "vitest";
 import { orElse } from "../../src/base/errors.ts";
 import { copyTree } from "../../src/base/files/portable.ts";
 import { BINARY, ROOT } from "../cli/binary.ts";
-import { IS_WINDOWS, NO_TREE_KILL } from "../support/platform.ts";
+import { IS_WINDOWS } from "../support/platform.ts";
 import { DSCHECK, foreignFolder, Terminal } from "./terminal.ts";
 
 const folder = foreignFolder();
@@ -81,7 +81,7 @@ describe("a hanging driver", () => {
     await expectAllEnded(join(folder, "late.txt"));
   });
 
-  test.skipIf(NO_TREE_KILL)("ends if a shell has started it", async () => {
+  test("ends if a shell has started it", async () => {
     expectTimeOut("cd . && node hanging.mjs shell.txt");
     await expectAllEnded(join(folder, "shell.txt"));
   });

@@ -1,5 +1,5 @@
 /**
- * Runs the command line in its argument with cmd.exe, for .ci/wine. Under Wine 8, Node.js cannot open a Linux pipe as
+ * Runs the command line in its argument with cmd.exe, for .ci/wine. Under Wine, Node.js cannot open a Linux pipe as
  * `process.stdout`. The command therefore gets Windows pipes, and this process copies their bytes.
  */
 const { spawn } = require("node:child_process");
