@@ -1,6 +1,6 @@
 module driver
 
-go 1.22
+go 1.27
 
 require (
 	github.com/coreos/etcd v3.1.2+incompatible
