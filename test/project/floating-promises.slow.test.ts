@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { ROOT, Scratch } from "../cli/binary.ts";
 
-const BIOME = join(ROOT, "node_modules/@biomejs/biome/bin/biome");
+const BIOME = join(ROOT, "test/tools/node_modules/@biomejs/biome/bin/biome");
 
 const ASSERTIONS = [
   "fc.assert(fc.property(fc.nat(), (count) => count < 3));",

@@ -57,13 +57,13 @@ export async function runCheck(
   const request = typeRequest(path, options);
   const { checkpoint } = options.search;
   using _lock = checkpoint === undefined ? null : await holdCheckpoint(checkpoint);
-    const types = new RunningTypeCheck(request, signal);
-    // The compiler takes a few hundred MiB for a moment, so under a low limit the search must not run beside it.
-    if (!hasRoomForReuse(options.search.memoryBytesMax)) await types.compiled;
-    // After `onEnding`, an interrupt may end this process without removing the compiler's files.
-    const all = { ...hooks, ...(onEnding && { onEnding: () => void types.compiled.then(onEnding) }) };
-    const finished = await types.addTo(checkSomewhere(started, path, options, all));
-    return concluded(withWholeTime(finished, began), policyFor(path, options.notePolicy));
+  const types = new RunningTypeCheck(request, signal);
+  // The compiler takes a few hundred MiB for a moment, so under a low limit the search must not run beside it.
+  if (!hasRoomForReuse(options.search.memoryBytesMax)) await types.compiled;
+  // After `onEnding`, an interrupt may end this process without removing the compiler's files.
+  const all = { ...hooks, ...(onEnding && { onEnding: () => void types.compiled.then(onEnding) }) };
+  const finished = await types.addTo(checkSomewhere(started, path, options, all));
+  return concluded(withWholeTime(finished, began), policyFor(path, options.notePolicy));
 }
 
 /** Each of the three ways leads to `checkHere`, in a child process or in this one. */
@@ -86,7 +86,7 @@ async function holdCheckpoint({ directory, resume }: CheckpointOptions): Promise
   const { lockCheckpoint } = await import("../stored-searches/checkpoints/checkpoint-lock.ts");
   const held = new DisposableStack();
   held.use(lockCheckpoint(directory));
-    // The next search could not tell such files from the user's.
+  // The next search could not tell such files from the user's.
   held.defer(() => orElse(() => checkpoints.removeUnfinished(directory), null));
   return held;
 }

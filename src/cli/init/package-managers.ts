@@ -77,11 +77,8 @@ function isYarn1(textOf: TextOf): boolean {
   return textOf("yarn.lock").includes("# yarn lockfile v1");
 }
 
-/**
- * Node.js comes with npm alone, so a workflow installs any other manager with npm. If the project names a version in
- * `packageManager`, it installs the package corepack, whose commands `pnpm` and `yarn` run that version.
- */
-function installManager(latest: string, textOf: TextOf): string {
-  const isPinned = manifestIn(textOf("package.json")).packageManager !== undefined;
-  return `npm install --global ${isPinned ? "corepack" : latest}`;
+/** Node.js comes with npm alone, so a workflow installs any other manager with npm, at the version in `packageManager`. */
+function installManager(name: string, textOf: TextOf): string {
+  const [version = ""] = /@\d[\w.-]*/.exec(manifestIn(textOf("package.json")).packageManager ?? "") ?? [];
+  return `npm install --global ${name}${version}`;
 }

@@ -293,8 +293,8 @@ test.each([
   {
     name: "a pinned pnpm",
     lockFile: "pnpm-lock.yaml",
-    packageManager: "pnpm@10.18.0",
-    commands: ["npm install --global corepack", "pnpm install --frozen-lockfile", `pnpm exec ${GATE}`],
+    packageManager: "pnpm@10.18.0+sha512.e804f889",
+    commands: ["npm install --global pnpm@10.18.0", "pnpm install --frozen-lockfile", `pnpm exec ${GATE}`],
   },
   {
     name: "Yarn 1",
@@ -311,7 +311,11 @@ test.each([
     name: "a pinned Yarn",
     lockFile: "yarn.lock",
     packageManager: "yarn@4.9.4",
-    commands: ["npm install --global corepack", "yarn install --immutable", `yarn run ${GATE}`],
+    commands: [
+      "npm install --global @yarnpkg/cli-dist@4.9.4",
+      "yarn install --immutable",
+      `yarn run ${GATE}`,
+    ],
   },
 ])("the workflow runs the checks with $name", ({ lockFile, lock = "", packageManager, commands }) => {
   if (lockFile !== undefined) scratch.write(lockFile, lock);
