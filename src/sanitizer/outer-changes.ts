@@ -6,6 +6,7 @@
  * their evaluation only by being stored in an outer object, and that store is recorded.
  */
 
+import { List } from "immutable";
 import { specScope } from "../base/spec-scope.ts";
 import { bundlePath, type SourceLocation } from "../spec/call-site.ts";
 import { factsAt } from "../spec/source-facts.ts";
@@ -101,10 +102,11 @@ const WHAT = {
 } as const;
 
 /** The iterators of Immutable.js do not inherit from Iterator. */
+const ONE_SHOT_CLASSES = [Iterator, List().values().constructor, DisposableStack];
+
+/** A spec's own class does not count, even if it has `next`. If it changes, the write to its field is reported. */
 function isOneShot(target: object): boolean {
-  const isIterator =
-    Symbol.iterator in Object(target) && typeof (target as Iterator<unknown>).next === "function";
-  return isIterator || target instanceof DisposableStack;
+  return ONE_SHOT_CLASSES.some((type) => target instanceof type);
 }
 
 /** Whether the methods of `target` mutate it. The same methods of immutable collections and states return a copy. */

@@ -69,12 +69,17 @@ describe("a native Set", () => {
   const truths = [
     "new Set(nodes).isSupersetOf(nodes.others(i)) && new Set([i]).union(nodes).size === 3",
     "[...new Set([1, 2, 3]).intersection(new Set([3, 1]))].join() === '3,1'",
+    "new Set([1]).union({ size: 0, has: () => false, keys: () => ({ next: () => ({ done: true }) }) }).size === 1",
+    "new Set([1]).isDisjointFrom() === 'polyfill'",
   ];
   const mistakes = [
     ["new Set([5]).isSupersetOf([5])", "size"],
     ["new Set([5]).isSubsetOf(List([5]))", "call toSet() on the List"],
   ];
-  const search = withGuards([...truths, ...mistakes.map(([guard]) => guard)]);
+  const search = withGuards(
+    [...truths, ...mistakes.map(([guard]) => guard)],
+    "Set.prototype.isDisjointFrom = () => 'polyfill'; Map.groupBy = () => 'polyfill';",
+  );
 
   test.each(truths)("gives true for %s", async (guard) => {
     expect(await search(guard)).toMatchObject({ failure: null, violations: [], states: { distinct: 4 } });
@@ -95,21 +100,23 @@ describe("data outside the state", () => {
     ["(sessionStorage.setItem('seen', 'yes'), true)", "sessionStorage"],
     ["(stack.defer(() => {}), true)", "stack"],
     ["evens.every((n) => n < 9)", "evens"],
+    ["small.every((n) => n < 9)", "small"],
     ["[...{ members }.members].length >= 0", "members"],
   ];
-  const harmless = "names.length + own.values().length > 0 && new Map().getOrInsert(i, true)";
+  const harmless = "names.length + own.values().length + ring.next(1) > 0 && new Map().getOrInsert(i, true)";
   const search = withGuards(
     [...changes.map(([guard]) => guard), harmless],
     `const table = new Map(), weak = new WeakMap(), bytes = new Uint8Array(2), view = new DataView(bytes.buffer);
     const stack = new DisposableStack(), evens = [1, 2].values().map((n) => 2 * n), members = ImmutableSet([1]).values();
-    const own = { values: () => [1] }, names = own.values();`,
+    const own = { values: () => [1] }, names = own.values(), small = evens.filter((n) => n < 3);
+    const ring = { next: (n) => (n + 1) % 3, [Symbol.iterator]: () => [0, 1, 2].values() };`,
   );
 
   test.each(changes)("is reported for %s", async (guard, name) => {
     expect((await search(guard)).specWarnings).toMatchObject([{ kind: "outside", name }]);
   });
 
-  test("is not reported for an array from a method named values, or for a local Map", async () => {
+  test("is not reported for an array from a method named values, a pure method named next, or a local Map", async () => {
     expect(await search(harmless)).toMatchObject({
       failure: null,
       specWarnings: [],

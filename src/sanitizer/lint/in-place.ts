@@ -15,14 +15,20 @@ const LAZY_HELPERS = /^(map|filter|take|drop|flatMap)$/;
  * changes such an object: after one call of `all.every(test)`, the iterator is empty, and each later call gives true.
  */
 export function readsSharedOneShot(module: ParsedModule, node: SyntaxNode): boolean {
-  return (
-    module.isCaptured(node) && isOneShot(module, module.declaredValueOf(node)) && !isWritten(module, node)
-  );
+  return module.isCaptured(node) && isOneShot(module, node) && !isWritten(module, node);
 }
 
-function isOneShot(module: ParsedModule, made: SyntaxNode | null): boolean {
-  if (made?.type === "NewExpression") return module.globalNameOf(made.callee) === "DisposableStack";
-  if (made?.type !== "CallExpression") return false;
+/** `followed` lists the initializers that led here, because declarations may refer to each other. */
+function isOneShot(module: ParsedModule, made: SyntaxNode, followed: readonly SyntaxNode[] = []): boolean {
+  if (made.type === "Identifier") {
+    const declared = module.variableOf(made)?.defs[0];
+    // In `const [first] = map.keys()`, the variable holds an item.
+    if (declared?.type !== "Variable" || declared.node.id.type !== "Identifier") return false;
+    const value = module.declaredValueOf(made);
+    return value !== null && !followed.includes(value) && isOneShot(module, value, [...followed, value]);
+  }
+  if (made.type === "NewExpression") return module.globalNameOf(made.callee) === "DisposableStack";
+  if (made.type !== "CallExpression") return false;
   const { callee } = made;
   if (callee.type !== "MemberExpression") {
     const called = module.declaredValueOf(callee) ?? callee;
@@ -31,5 +37,7 @@ function isOneShot(module: ParsedModule, made: SyntaxNode | null): boolean {
   const owner = module.globalNameOf(callee.object);
   if (owner !== null) return owner === "Iterator";
   const method = propertyName(callee) ?? "";
-  return MAKES_ITERATOR.test(method) || (LAZY_HELPERS.test(method) && isOneShot(module, callee.object));
+  return (
+    MAKES_ITERATOR.test(method) || (LAZY_HELPERS.test(method) && isOneShot(module, callee.object, followed))
+  );
 }

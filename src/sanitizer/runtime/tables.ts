@@ -83,6 +83,9 @@ interface Table {
 type Method = (this: Table, key: unknown, item?: unknown) => unknown;
 type TableClass = (new (items?: never) => Table) & { readonly prototype: Table };
 
+/** Like a native method, each of ours may be replaced, for example by a polyfill. */
+const REPLACEABLE = { writable: true, configurable: true };
+
 const indexes = new WeakMap<Table, Index>();
 
 /** A key that no table contains, used to make a look-up fail. */
@@ -130,8 +133,7 @@ function comparingValues<Native extends object>(native: Native): Native {
     }
   }
   const define = (name: string, value: Method): void => {
-    if (name in Base.prototype)
-      Object.defineProperty(Comparing.prototype, name, { value, writable: true, configurable: true });
+    if (name in Base.prototype) Object.defineProperty(Comparing.prototype, name, { value, ...REPLACEABLE });
   };
   for (const name of ["has", "get", "delete", "add", "set", "getOrInsert", "getOrInsertComputed"]) {
     const original = Reflect.get(Base.prototype, name) as Method;
@@ -159,7 +161,7 @@ export const SpecWeakMap: WeakMapConstructor = comparingValues(WeakMap);
 type AnySet = Set<unknown>;
 
 /** A set of ids is an array, so its `keys` are positions. */
-const keysOf = (set: AnySet): unknown[] => [...(set instanceof Unordered ? set : set.keys())];
+const keysOf = (set: AnySet): unknown[] => [...(set instanceof Unordered ? set : Iterator.from(set.keys()))];
 
 /** The native versions of these methods would bypass the overridden methods above. */
 const SET_OPERATIONS: Readonly<Record<string, (set: AnySet, other: AnySet) => unknown>> = {
@@ -183,6 +185,7 @@ const SET_OPERATIONS: Readonly<Record<string, (set: AnySet, other: AnySet) => un
 
 for (const [name, operation] of Object.entries(SET_OPERATIONS))
   Object.defineProperty(SpecSet.prototype, name, {
+    ...REPLACEABLE,
     value(this: AnySet, other: AnySet): unknown {
       // The native method throws for an argument that is not like a set, such as an array.
       new Set().isSubsetOf(other);
@@ -195,6 +198,7 @@ for (const [name, operation] of Object.entries(SET_OPERATIONS))
   });
 
 Object.defineProperty(SpecMap, "groupBy", {
+  ...REPLACEABLE,
   value(items: Iterable<unknown>, keyOf: (item: unknown, at: number) => unknown): Map<unknown, unknown[]> {
     const groups = new SpecMap<unknown, unknown[]>();
     for (const [at, item] of [...items].entries()) {

@@ -19,6 +19,7 @@ test.each([
   ["native Sets", "new Set(votes).isSupersetOf(quorum);"],
   ["side effects", "table.getOrInsert(i, table.size);"],
   ["side effects", "const free = [1, 2].values(); nodes.map(() => free.find(isUp));"],
+  ["side effects", "const all = [1].values(), free = all.filter(isFree); nodes.map(() => free.find(isUp));"],
 ])("a search restarts for %s: %s", (subject, code) => {
   expect(subjects(code)).toEqual([expect.stringContaining(subject)]);
 });
@@ -28,6 +29,8 @@ test.each([
   "const rng = seeded(1), rss = 0;",
   'import { Set } from "immutable"; Set(votes).union(more);',
   "const keys = Object.keys(table); nodes.map(() => keys.length);",
+  "const [first] = [1, 2].values(); nodes.map(() => first);",
+  "var a = b.map(f), b = a.map(f); nodes.map(() => a);",
   "{ using lock = acquire(); all.values().some(isUp); }",
 ])("a search continues with %s", (code) => {
   expect(subjects(code)).toEqual([]);
