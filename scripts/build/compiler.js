@@ -37,7 +37,9 @@ export async function compile(root, kind) {
  * @param {string} project
  */
 async function runCompiler(root, project) {
-  const words = [join(root, "node_modules/typescript/bin/tsc"), "--project", project, "--noCheck"];
+  // More threads would repeat each other's work, and take cores from esbuild.
+  const flags = ["--project", project, "--noCheck", "--singleThreaded"];
+  const words = [join(root, "node_modules/typescript/bin/tsc"), ...flags];
   // With fewer garbage collections, the compiler needs a third less time.
   const env = { ...process.env, GOGC: "400" };
   const [code] = await once(spawn(process.execPath, words, { cwd: root, env, stdio: "inherit" }), "exit");

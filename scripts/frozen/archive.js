@@ -13,7 +13,7 @@ import {
 } from "node:fs";
 import { dirname, join } from "node:path";
 import { gunzipSync } from "node:zlib";
-import { createSync, entriesSync, extractSync, WriteEntry } from "tar";
+import { createSync, entriesSync, extractSync, WriteEntry } from "../../test/readers/tar.js";
 
 /** A mistake of the caller, or a file that the caller must repair. */
 export class ArchiveError extends Error {}

@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { Graphviz } from "@hpcc-js/wasm-graphviz";
 import { afterAll, describe, expect, test } from "vitest";
+import { Graphviz } from "../readers/graphviz.ts";
 import { dscheck, Scratch, specText } from "./binary.ts";
 
 const scratch = new Scratch();

@@ -6,7 +6,7 @@ import { githubReport } from "../../src/report/formats/github.ts";
 import { junitReport } from "../../src/report/formats/junit.ts";
 import { markdownReport } from "../../src/report/formats/markdown.ts";
 import { sarifReport } from "../../src/report/formats/sarif.ts";
-import { sarifErrors } from "./readers.ts";
+import { sarifErrors } from "../readers/reports.ts";
 import { ciRow, reportInput, result, run, violation } from "./results.ts";
 
 const declared = run({ assumed: ["disks work"] });

@@ -6,8 +6,8 @@ import { REPORT_KINDS } from "../../src/report/formats/kinds.ts";
 import type { ReportInput } from "../../src/report/formats/report-input.ts";
 import { fairRows, lassoSentences, loopText } from "../../src/report/lasso.ts";
 import { textReport } from "../../src/report/text/text.ts";
+import { sarifErrors } from "../readers/reports.ts";
 import { fair, LASSO_RUN, LOOP, lassoResult, STOP, served } from "./lasso.ts";
-import { sarifErrors } from "./readers.ts";
 import { PLAIN, result } from "./results.ts";
 
 function inputOf(found: Violation): ReportInput {

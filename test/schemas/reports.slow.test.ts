@@ -1,8 +1,8 @@
 /** Real reports match docs/schemas, and have no field that the schemas lack. */
 import { readFileSync } from "node:fs";
-import { Ajv, type ErrorObject, type SchemaObject } from "ajv";
 import { afterAll, expect, test } from "vitest";
 import { dscheck, Scratch } from "../cli/binary.ts";
+import { Ajv, type ErrorObject, type SchemaObject } from "../readers/ajv.ts";
 import { SCHEMAS, type SchemaName, schemaFile } from "./schemas.ts";
 
 const scratch = new Scratch();

@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { BINARY, cleanEnvironment, type Ran, Scratch } from "../../cli/binary.ts";
-import { sarifErrors } from "../../report/readers.ts";
+import { sarifErrors } from "../../readers/reports.ts";
 import { BAD, config, GOOD, LIGHT, OUTSIDE, Repository, type SarifText } from "./repository.ts";
 
 const scratch = new Scratch();

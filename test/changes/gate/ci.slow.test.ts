@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { dscheck, Scratch } from "../../cli/binary.ts";
-import { sarifErrors } from "../../report/readers.ts";
+import { sarifErrors } from "../../readers/reports.ts";
 import { NO_SHELL_SCRIPTS } from "../../support/platform.ts";
 import { readDiagram } from "../../tools/mermaid.ts";
 import { type ActionRun, runAction } from "./github-runner.ts";

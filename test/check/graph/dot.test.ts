@@ -1,8 +1,9 @@
 /** State graphs for Graphviz, read back by Graphviz itself (compiled to WebAssembly). */
-import { Graphviz } from "@hpcc-js/wasm-graphviz";
+
 import { describe, expect, test } from "vitest";
 import { type DotRun, dotGraph } from "../../../src/check/graph/dot.ts";
 import type { ExploredGraph, GraphState, GraphStep } from "../../../src/check/graph/graph.ts";
+import { Graphviz } from "../../readers/graphviz.ts";
 
 const RUN: DotRun = {
   spec: "lights",

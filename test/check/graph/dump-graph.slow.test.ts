@@ -1,10 +1,10 @@
 /** `--dump-graph` through the real command: the file says what the check counts without symmetry. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { Graphviz } from "@hpcc-js/wasm-graphviz";
 import { afterAll, describe, expect, test } from "vitest";
 import type { CheckReport } from "../../../src/report/formats/json.ts";
 import { dscheck, Scratch, specText } from "../../cli/binary.ts";
+import { Graphviz } from "../../readers/graphviz.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());

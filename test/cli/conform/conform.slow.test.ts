@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { gzipSync, inflateRawSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { ConformReport } from "../../../src/cli/conform/conform-report.ts";
-import { sarifErrors } from "../../report/readers.ts";
+import { sarifErrors } from "../../readers/reports.ts";
 import { BINARY, cleanEnvironment, dscheck, type Ran, Scratch, specText } from "../binary.ts";
 
 const scratch = new Scratch();

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { packageVersion } from "../../../src/base/os/version.ts";
 import { dscheck, ROOT, Scratch, specText } from "../../cli/binary.ts";
+import { junitSuite, sarifErrors } from "../../readers/reports.ts";
 import { readDiagram } from "../../tools/mermaid.ts";
-import { junitSuite, sarifErrors } from "../readers.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());

@@ -15,8 +15,8 @@ import { sarifReport } from "../../../src/report/formats/sarif.ts";
 import type { RunInfo } from "../../../src/report/run-info.ts";
 import { repositoryPath } from "../../../src/report/source-root.ts";
 import type { SearchResult } from "../../../src/search/result.ts";
+import { junitSuite, sarifErrors } from "../../readers/reports.ts";
 import { readDiagram } from "../../tools/mermaid.ts";
-import { junitSuite, sarifErrors } from "../readers.ts";
 import { reportInput, result, run, step, violation } from "../results.ts";
 
 function input(changes: Partial<SearchResult>, more: Partial<ReportInput> = {}): ReportInput {

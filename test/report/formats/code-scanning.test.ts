@@ -4,7 +4,7 @@ import { ciSarif } from "../../../src/changes/gate/documents.ts";
 import type { ReportInput } from "../../../src/report/formats/report-input.ts";
 import { sarifReport } from "../../../src/report/formats/sarif.ts";
 import type { SearchResult } from "../../../src/search/result.ts";
-import { sarifErrors } from "../readers.ts";
+import { sarifErrors } from "../../readers/reports.ts";
 import { ciRow, reportInput, result, run, step, violation } from "../results.ts";
 
 interface Run {
