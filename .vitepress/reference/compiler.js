@@ -20,7 +20,7 @@ export function withCompiler(specs, use) {
   const config = join(folder, "tsconfig.json");
   const compilerOptions = {
     strict: true,
-    target: "es2023",
+    target: "esnext",
     module: "nodenext",
     allowImportingTsExtensions: true,
     noEmit: true,

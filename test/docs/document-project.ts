@@ -134,7 +134,7 @@ export class DocumentProject {
   /** What the compiler says of the project's files; nothing if they are right. */
   compile(): string {
     const options = {
-      target: "es2023",
+      target: "esnext",
       module: "nodenext",
       strict: true,
       noEmit: true,

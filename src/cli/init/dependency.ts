@@ -12,6 +12,7 @@ import { pathInside } from "../../base/os/paths.ts";
 import { disposableDirectory } from "../../base/os/temporary-directory.ts";
 import { repositoryRoot } from "../../changes/revisions/git.ts";
 import { attempt } from "../../check/command-line/files.ts";
+import { warn } from "../../check/command-line/terminal.ts";
 import { jsonMistake } from "../../report/json-mistake.ts";
 import { runProgram } from "../run-program.ts";
 
@@ -49,6 +50,7 @@ export function ownDependency(): Dependency {
 
 /** Packs the running dscheck into a tarball. Skips npm's scripts, which in a git clone would rebuild dscheck. */
 export function packed(): Buffer {
+  if (process.stderr.isTTY) warn("packing a copy of dscheck for the project; this takes a few seconds");
   using directory = disposableDirectory("dscheck-pack");
   const copy = join(directory.path, "package");
   copyPackage(copy);
