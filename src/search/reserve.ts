@@ -1,4 +1,3 @@
-import { requestHugePages } from "../base/os/huge-pages.ts";
 import { type MemoryNeeds, reserveMemory, type SharedMemory } from "../engine/store/memory.ts";
 import { holding } from "./memory/reserved.ts";
 
@@ -12,9 +11,7 @@ export class AddressSpaceError extends Error {
  */
 export function reserve(bytesMax: number, workers: number, needs: MemoryNeeds): SharedMemory {
   try {
-    const memory = reserveMemory(bytesMax, workers, needs);
-    requestHugePages(Object.values(memory).filter((region) => typeof region !== "number"));
-    return holding(memory);
+    return holding(reserveMemory(bytesMax, workers, needs));
   } catch (error) {
     // Node.js throws a RangeError if it cannot allocate a SharedArrayBuffer.
     if (!(error instanceof RangeError)) throw error;

@@ -6,7 +6,6 @@
 import type { StateTable } from "../state-table.ts";
 import type { Canonicalizer } from "../symmetry/canonicalizer.ts";
 import { BLOCK_SIZE, fixedWords, type OpenBatch } from "./batch.ts";
-import { cacheWords } from "./cache-words.ts";
 
 /**
  * The signature cache has 2^SIGNED_BITS slots. It maps a packed word of a state to the summed signatures of the parts
@@ -48,7 +47,7 @@ export function createBlock(
     /** The part ids of state `loaded.single`. */
     singleIds: fixedWords(slotCount),
     sums: fixedWords(BLOCK_SIZE * nameCount),
-    signed: cacheWords(nameCount === 0 ? 0 : slotWords << SIGNED_BITS),
+    signed: fixedWords(nameCount === 0 ? 0 : slotWords << SIGNED_BITS),
   };
   const loaded = { first: 0, size: 0, single: -1 };
 

@@ -7,7 +7,6 @@ import type { IgnoredMessages } from "../ignore/ignored.ts";
 import type { StateTable } from "../state-table.ts";
 import type { Memo } from "../store/memo.ts";
 import { fixedWords } from "./batch.ts";
-import { cacheWords } from "./cache-words.ts";
 
 const SLOT_BITS = 12;
 
@@ -31,7 +30,7 @@ export function createKeptLinks(ignored: IgnoredMessages, table: StateTable, mem
   const { links, linksAt } = ignored;
   const starts = fixedWords(linksAt.length + 1);
   const places = fixedWords(2 * links.length * LINK_WORDS);
-  const slots = cacheWords(links.length === 0 ? 0 : SLOT_WORDS << SLOT_BITS);
+  const slots = fixedWords(links.length === 0 ? 0 : SLOT_WORDS << SLOT_BITS);
   let version = memo.version;
   let described: Int32Array | null = null;
 

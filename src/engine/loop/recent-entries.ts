@@ -9,7 +9,6 @@ import type { StateTable } from "../state-table.ts";
 import type { ActionGroup } from "../transitions/action-groups.ts";
 import { ENTRY_KEY } from "../transitions/entry-layout.ts";
 import { fixedWords, type OpenBatch } from "./batch.ts";
-import { cacheWords } from "./cache-words.ts";
 
 /** A group that reads a quorum of nodes has tens of thousands of keys. */
 const SLOT_BITS = 15;
@@ -39,7 +38,7 @@ export function createRecentEntries(
   groupsMax: number,
   stage: Readonly<Record<"effects" | "found" | "ends" | "readAhead", Int32Array>>,
 ): RecentEntries {
-  const own = { slots: cacheWords(SLOT_WORDS << SLOT_BITS) };
+  const own = { slots: fixedWords(SLOT_WORDS << SLOT_BITS) };
   /** By group: its tag (0 if it is not cached), the state words that it reads, and its mask for each word. */
   const tags = fixedWords(groupsMax);
   const words = fixedWords(KEY_WORDS * groupsMax);

@@ -13,7 +13,6 @@ import type { StateTable } from "../state-table.ts";
 import type { Canonicalizer } from "../symmetry/canonicalizer.ts";
 import type { Transitions } from "../transitions/transitions.ts";
 import { fixedCopy, fixedWords, type OpenBatch } from "./batch.ts";
-import { cacheWords } from "./cache-words.ts";
 import { createPackedRenaming } from "./renaming.ts";
 
 /** The table of recent states has at most 2^RECENT_BITS slots, and about RECENT_WORDS words. */
@@ -58,7 +57,7 @@ export function createRepresentatives(
     unpacked: fixedWords(slotCount),
     representative: fixedWords(slotCount),
     /** A hash table of recent states. A slot holds a generation and a state; older generations count as empty. */
-    recent: cacheWords(Math.max(RECENT_WORDS, 2 * (slotCount + 3))),
+    recent: fixedWords(Math.max(RECENT_WORDS, 2 * (slotCount + 3))),
   };
   const slots = { shift: 0, generation: 0, wordCount: 0 };
 

@@ -4,7 +4,7 @@
  */
 import type { FilteredLink, IgnoredMessages } from "../ignore/ignored.ts";
 import type { Transitions } from "../transitions/transitions.ts";
-import { cacheWords } from "./cache-words.ts";
+import { fixedWords } from "./batch.ts";
 
 const SLOT_BITS = 14;
 
@@ -24,7 +24,7 @@ export interface Results {
 export function createResults(transitions: Transitions, ignored: IgnoredMessages): Results {
   const memo = transitions.operations;
   const { stride, words: shared } = memo;
-  const words = cacheWords(stride << SLOT_BITS);
+  const words = fixedWords(stride << SLOT_BITS);
   let version = memo.version;
 
   const slotOf = (operation: number, part: number): number =>

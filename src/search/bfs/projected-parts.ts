@@ -2,7 +2,7 @@
  * A worker's table of the projections that properties read: one row for each part id, one column for each projection.
  * A step needs most projections of the parts that it changes, and finds them together in the processor's cache.
  */
-import { cacheWords } from "../../engine/loop/cache-words.ts";
+import { fixedWords } from "../../engine/loop/batch.ts";
 import type { Projection } from "../../engine/parts/projection.ts";
 
 /** For further columns and rows, the Projection itself answers. */
@@ -22,7 +22,7 @@ export interface ProjectedParts {
 
 export function createProjectedParts(): ProjectedParts {
   /** A cell holds the id of a projection + 1, or 0 if that is not known yet. */
-  const cells = cacheWords(COLUMNS * ROWS);
+  const cells = fixedWords(COLUMNS * ROWS);
   const projections: Projection[] = [];
   let rowsUsed = 0;
 

@@ -5,7 +5,6 @@
  * It is a closure, so that V8 compiles its arrays as constants; see engine/loop/loop.ts.
  */
 import { type Batch, fixedWords } from "../../engine/loop/batch.ts";
-import { cacheWords } from "../../engine/loop/cache-words.ts";
 import type { CheckGroup } from "../../engine/properties/check-groups.ts";
 import type { StateTable } from "../../engine/state-table.ts";
 import { type ProjectedParts, UNPROJECTED } from "./projected-parts.ts";
@@ -48,7 +47,7 @@ export function createRecentAnswers(
   groupsMax: number,
 ): RecentAnswers {
   const own = {
-    slots: cacheWords(SLOT_WORDS << SLOT_BITS),
+    slots: fixedWords(SLOT_WORDS << SLOT_BITS),
     asked: fixedWords(2 * ASKED_MAX),
     /** By asked pair: the content that its cache slot has on a hit, and the offset of that slot. */
     keys: fixedWords(SLOT_WORDS * ASKED_MAX),
