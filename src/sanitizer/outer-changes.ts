@@ -9,9 +9,7 @@
 import { List } from "immutable";
 import { specScope } from "../base/spec-scope.ts";
 import { bundlePath, type SourceLocation } from "../spec/call-site.ts";
-import { factsAt } from "../spec/source-facts.ts";
-
-export const OUTER_CHANGES = "dscheck: outer changes";
+import { factsAt, OUTER_CHANGES } from "../spec/source-facts.ts";
 
 /** `call`: of a method that may change its object. `use`: any read of a variable that may hold an iterator. */
 export type ChangeBy = "write" | "call" | "use";
@@ -42,14 +40,6 @@ export function evaluationEnds(): void {
 /** Returns a warning for each variable that an evaluation in this thread has changed. */
 export function outerChanges(): OuterChange[] {
   return [...changes.values()];
-}
-
-/** Removes duplicates from the changes of several threads, and sorts them by location. */
-export function distinctChanges(all: readonly OuterChange[]): OuterChange[] {
-  const byPlace = new Map(all.map((one) => [`${one.location.line}:${one.location.column}`, one]));
-  return [...byPlace.values()].sort(
-    ({ location: a }, { location: b }) => a.line - b.line || a.column - b.column,
-  );
 }
 
 /** Installs the hooks. Call it before the spec is loaded. */

@@ -2,7 +2,7 @@
 
 import { withCauses } from "../engine/step/ranking.ts";
 import type { Violation } from "../engine/step/trace.ts";
-import { distinctChanges, type OuterChange } from "../sanitizer/outer-changes.ts";
+import type { OuterChange } from "../sanitizer/outer-changes.ts";
 import type { WalkerResults } from "../spec/model/ordered.ts";
 import type { Halt } from "./attempt/outcome.ts";
 import type { SearchOptions } from "./options.ts";
@@ -99,4 +99,12 @@ export class WorkerReports {
 
 function mayHaveCauses({ kind, causes, ending }: Violation): boolean {
   return causes === undefined && ending === undefined && kind !== "deadlock";
+}
+
+/** Removes duplicates from the changes of several threads, and sorts them by location. */
+function distinctChanges(all: readonly OuterChange[]): OuterChange[] {
+  const byPlace = new Map(all.map((one) => [`${one.location.line}:${one.location.column}`, one]));
+  return [...byPlace.values()].sort(
+    ({ location: a }, { location: b }) => a.line - b.line || a.column - b.column,
+  );
 }

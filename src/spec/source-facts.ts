@@ -9,6 +9,9 @@ import { bundlePath, type SourceLocation } from "./call-site.ts";
 /** The key of the global Map from the URL of a bundle to its facts. */
 export const FACTS = "dscheck: source facts";
 
+/** The name of the global through which a bundle calls sanitizer/outer-changes.ts. */
+export const OUTER_CHANGES = "dscheck: outer changes";
+
 /** The word for a call of `assert` in a function that a search may evaluate. */
 export const ASSERT_CALL = "assert()";
 

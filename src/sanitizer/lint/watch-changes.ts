@@ -3,7 +3,8 @@
  * cannot distinguish a memo in a closure from a local accumulator, so sanitizer/outer-changes.ts decides at run time.
  */
 
-import { type ChangeBy, OUTER_CHANGES } from "../outer-changes.ts";
+import { OUTER_CHANGES } from "../../spec/source-facts.ts";
+import type { ChangeBy } from "../outer-changes.ts";
 import { declareTemporary } from "./hooks.ts";
 import { ALWAYS_IN_PLACE, readsSharedOneShot } from "./in-place.ts";
 import { type ParsedModule, propertyName, type Variable } from "./parsed-module.ts";
