@@ -20,7 +20,7 @@ describe("the action, more than once in a workflow", () => {
   repository.write("specs/bad.ts", BAD);
   repository.write("specs/dscheck.config.ts", config("").replaceAll("specs/", "./"));
   const wordsOf = ({ used }: ActionRun): readonly unknown[] =>
-    used.flatMap(({ action, with: { key, name } }) => (action.endsWith("sarif") ? [] : [key ?? name]));
+    used.flatMap(({ with: { key, name } }) => key ?? name ?? []);
   const category = (report: string): string => {
     const { runs } = JSON.parse(repository.read(report)) as SarifText;
     return runs[0].automationDetails.id;

@@ -89,9 +89,7 @@ describe("any text", () => {
       fc.asyncProperty(fc.string({ unit: xmlPiece }), async (text) => {
         const about = run({ spec: text, file: `${text}.ts`, command: text, parameters: { text } });
         const suite = junitSuite(await junitReport({ ...given(text), run: about }));
-        // A parser turns a carriage return into a line feed.
-        const name = printable(`${text} (text=${text})`).replaceAll(/\r\n?/g, "\n");
-        expect(suite).toMatchObject({ "@name": name });
+        expect(suite).toMatchObject({ "@name": printable(`${text} (text=${text})`) });
         junitSuite(await junitDocument([], [{ name: text, message: text }]));
       }),
       { seed: 1 },
