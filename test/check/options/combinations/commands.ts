@@ -33,7 +33,7 @@ vi.mock("../../../../src/check/run/process.ts", () => ({
   CheckProcess: class {
     idleBytes = null;
     check = now.check;
-    async [Symbol.asyncDispose](): Promise<void> {}
+    async end(): Promise<void> {}
   },
 }));
 
@@ -53,7 +53,7 @@ vi.mock("../../../../src/check/load/spec-thread.ts", () => ({
       now.ran.isGraphDrawn = true;
       return null;
     }
-    async end(): Promise<void> {}
+    async [Symbol.asyncDispose](): Promise<void> {}
     interrupt(): void {}
   },
 }));
