@@ -113,10 +113,10 @@ const KEPT_FOR_PREFIX =
 
 /** Without `nodes`, the plan does not probe which fields the replaced rules read. */
 export function planOf(m: Model, options: ClusterOptions, nodes?: IdSet<Node>): Plan {
-  const { unreduced = "nothing", heartbeats = true, features = [], faults = {} } = options;
+  const { unreduced = "nothing", heartbeats = true, features = [], faults } = options;
   const core = { ...PAPER, ...options.rules };
   const has = (...names: readonly string[]): boolean =>
-    hasFault(faults, ...names) || names.some((name) => m.hasFault(name));
+    hasFault(faults ?? {}, ...names) || names.some((name) => m.hasFault(name));
   const losesData =
     has("amnesia", "corruption") || m.hasFaultAction("amnesia") || m.hasFaultAction("corruption");
   // A server that comes back with an empty or corrupt disk violates the paper's rule for restarts.
