@@ -73,7 +73,7 @@ export const REVISED_FILES: readonly string[] = [
   "raft/cluster/omissions.ts fd39792da0872db9 02d156b5341ef9ed 28888d6baa46584d@18 fd39792da0872db9@19",
   "raft/cluster/options.ts d8c72f659d445a7c 6ffe026e4ac41a16 afd34416b845f6d0@14 5b7e4332a119fa68@15 8fcb731474265dbf@17 8fc8e06f75bdda75@19",
   "raft/cluster/own-rules.ts 8b4703aed1154449 adebfc768fe9f6b7 6f848b6fc4b8b40a@18 8b4703aed1154449@19",
-  "raft/cluster/plan.ts cb7ed0e62bf7a714 91ccb7fb837bcef1 4d85c3861fd8a412@14 13365b5fc84ee5e4@15 2d054ad37d68c705@16 ab5fc1ecbc20eef8@17 869351bb18311e2b@19",
+  "raft/cluster/plan.ts 710af9c73e8e65f4 7e07ac36060fc574 4d85c3861fd8a412@14 13365b5fc84ee5e4@15 2d054ad37d68c705@16 ab5fc1ecbc20eef8@17 869351bb18311e2b@19",
   "raft/cluster/preserved.ts 73aa9fb0563538a5 5a5ddba1492fd28c 73aa9fb0563538a5@19",
   "raft/cluster/probe.ts d809032d40a88669 5f4f23a74095ace0 2443b1a6d19d5c20@15 343f23aa6b4c6358@16 d809032d40a88669@19",
   "raft/cluster/rounds.ts 3faf03de1c8dfc14 f065fb7eff7b60b2 e7ac488487576932@18 3faf03de1c8dfc14@19",
