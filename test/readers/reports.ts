@@ -33,7 +33,8 @@ export function junitSuite(text: string): JunitSuite {
   if (/[^\t\n\r\u{20}-\u{d7ff}\u{e000}-\u{fffd}\u{10000}-\u{10ffff}]/u.test(text))
     throw new Error("a character that XML cannot hold");
   // It also lets undeclared entities pass.
-  if (/&(?!(?:amp|lt|gt|quot|apos|#9|#10|#13);)/.test(text)) throw new Error("an entity that XML does not define");
+  if (/&(?!(?:amp|lt|gt|quot|apos|#9|#10|#13);)/.test(text))
+    throw new Error("an entity that XML does not define");
   const valid = XMLValidator.validate(text);
   if (valid !== true) throw new Error(`${valid.err.msg} at line ${valid.err.line}`);
   const parser = new XMLParser({
