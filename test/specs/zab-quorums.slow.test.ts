@@ -11,6 +11,14 @@ import { firstFailure, type Values } from "../nightly/comparison.ts";
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
+// This test comes first, because Linux may refuse to start a process once searches have reserved their memory.
+test("the command prints the remedy for such a rule, and not the one for a comparison of sets", () => {
+  const text = `import { defineZab } from "dscheck/specs/zab/define.ts";
+export default defineZab({ name: "mine", change: { rules: () => ({ isQuorum: (count, size = 2) => count >= size }) } });`;
+  const { code, stderr } = dscheck([scratch.write("mine.ts", text)]);
+  expect([code, stderr]).toEqual([150, expect.stringContaining("make that value a constant")]);
+});
+
 const withQuorums = (isQuorum: QuorumTest, mayCommit = isQuorum) =>
   defineZab({
     name: "mine",
@@ -42,13 +50,6 @@ test.each<[string, (count: number, own?: never) => boolean]>([
   expect(() => firstFailure(define(), {})).toThrow(
     "mine: the second parameter of mayCommit gets the set of servers, but the rule uses it for another value",
   );
-});
-
-test("the command prints the remedy for such a rule, and not the one for a comparison of sets", () => {
-  const text = `import { defineZab } from "dscheck/specs/zab/define.ts";
-export default defineZab({ name: "mine", change: { rules: () => ({ isQuorum: (count, size = 2) => count >= size }) } });`;
-  const { code, stderr } = dscheck([scratch.write("mine.ts", text)]);
-  expect([code, stderr]).toEqual([150, expect.stringContaining("make that value a constant")]);
 });
 
 test.each<[string, QuorumTest]>([
