@@ -2,7 +2,7 @@
  * Zab: refuses a quorum rule with a second parameter of its own, as in `(count, size = 3) => 3 * count >= 2 * size`.
  * The protocol passes the servers there, so the rule would silently accept other quorums.
  */
-import { Range, type Set } from "immutable";
+import { Range, Set } from "immutable";
 import type { QuorumTest, Rules } from "./protocol.ts";
 import type { Node } from "./server.ts";
 
@@ -20,19 +20,24 @@ export function checkCountingRules(name: string, replaced: Partial<Rules>): void
   }
 }
 
-/** Without the servers, a correct rule answers as for no servers or as for `count` servers, or it throws. */
+/** A correct rule uses its second argument as a set, or its answers do not depend on that argument. */
 function misreadsServers(test: QuorumTest): boolean {
   try {
-    return Range(1, SERVERS_MAX + 1).some((count) =>
-      [0, count].every((size) => Boolean(test(count, sampleOf(size))) !== Boolean(test(count))),
-    );
+    return Range(1, SERVERS_MAX + 1).some((count) => Boolean(test(count, NO_SET)) !== Boolean(test(count)));
   } catch {
     // The rule needs real servers. If it throws for these too, the search reports the error.
     return false;
   }
 }
 
-/** Arithmetic on this set gives NaN. On a plain set, dscheck would report it with a remedy that does not fit. */
-function sampleOf(size: number): Set<Node> {
-  return Object.create(Range(0, size).toSet(), { [Symbol.toPrimitive]: { value: () => Number.NaN } });
-}
+/**
+ * Throws if it is used as a set, and is NaN in arithmetic. For arithmetic on a real set, dscheck would give a remedy that
+ * does not fit. The keys with "@@" are those by which Immutable.js recognizes its collections.
+ */
+const NO_SET = new Proxy({} as Set<Node>, {
+  get(_, member) {
+    if (member === Symbol.toPrimitive) return () => Number.NaN;
+    if (member in Set() && !String(member).startsWith("@@")) throw new Error("the rule reads the servers");
+    return undefined;
+  },
+});

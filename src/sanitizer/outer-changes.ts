@@ -6,7 +6,6 @@
  * their evaluation only by being stored in an outer object, and that store is recorded.
  */
 
-import { List } from "immutable";
 import { specScope } from "../base/spec-scope.ts";
 import { bundlePath, type SourceLocation } from "../spec/call-site.ts";
 import { factsAt, OUTER_CHANGES } from "../spec/source-facts.ts";
@@ -91,12 +90,11 @@ const WHAT = {
   package: "is part of an imported package, and has a variable that the spec's functions change",
 } as const;
 
-/** The iterators of Immutable.js do not inherit from Iterator. */
-const ONE_SHOT_CLASSES = [Iterator, List().values().constructor, DisposableStack];
-
-/** A spec's own class does not count, even if it has `next`. If it changes, the write to its field is reported. */
+/** An iterator is its own iterable. Those of Immutable.js and of other packages do not inherit from Iterator. */
 function isOneShot(target: object): boolean {
-  return ONE_SHOT_CLASSES.some((type) => target instanceof type);
+  const cursor = target as Partial<IterableIterator<unknown>> | null;
+  const isIterator = typeof cursor?.next === "function" && cursor[Symbol.iterator]?.() === cursor;
+  return isIterator || target instanceof DisposableStack;
 }
 
 /** Whether the methods of `target` mutate it. The same methods of immutable collections and states return a copy. */

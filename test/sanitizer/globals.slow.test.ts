@@ -70,7 +70,7 @@ describe("a native Set", () => {
     "new Set(nodes).isSupersetOf(nodes.others(i)) && new Set([i]).union(nodes).size === 3",
     "[...new Set([1, 2, 3]).intersection(new Set([3, 1]))].join() === '3,1'",
     "new Set([1]).union({ size: 0, has: () => false, keys: () => ({ next: () => ({ done: true }) }) }).size === 1",
-    "new Set([1]).isDisjointFrom() === 'polyfill'",
+    "new Set([1]).isDisjointFrom(new Set([2])) === true",
   ];
   const mistakes = [
     ["new Set([5]).isSupersetOf([5])", "size"],
@@ -101,6 +101,7 @@ describe("data outside the state", () => {
     ["(stack.defer(() => {}), true)", "stack"],
     ["evens.every((n) => n < 9)", "evens"],
     ["small.every((n) => n < 9)", "small"],
+    ["[...cursor].length >= 0", "cursor"],
     ["[...{ members }.members].length >= 0", "members"],
   ];
   const harmless = "names.length + own.values().length + ring.next(1) > 0 && new Map().getOrInsert(i, true)";
@@ -109,6 +110,8 @@ describe("data outside the state", () => {
     `const table = new Map(), weak = new WeakMap(), bytes = new Uint8Array(2), view = new DataView(bytes.buffer);
     const stack = new DisposableStack(), evens = [1, 2].values().map((n) => 2 * n), members = ImmutableSet([1]).values();
     const own = { values: () => [1] }, names = own.values(), small = evens.filter((n) => n < 3);
+    const inner = [1].values(), next = inner.next.bind(inner);
+    const cursor = { values: () => ({ next, [Symbol.iterator]() { return this; } }) }.values();
     const ring = { next: (n) => (n + 1) % 3, [Symbol.iterator]: () => [0, 1, 2].values() };`,
   );
 

@@ -55,6 +55,7 @@ test.each<[string, (count: number, own?: never) => boolean]>([
 test.each<[string, QuorumTest]>([
   ["a default", (_, servers = Set<Node>()) => servers.size >= 2],
   ["the count", (count, servers) => (servers?.size ?? count) >= 2],
+  ["a refusal", (count, servers) => count >= 2 && !!servers?.every((id) => id !== null)],
   ["nothing", (_, servers) => servers!.size >= 2],
 ])("a rule may read the servers, and replace missing ones with %s", (_, mayCommit) => {
   const spec = defineZab({ name: "mine", change: { rules: () => ({ mayCommit }) } });

@@ -83,9 +83,6 @@ interface Table {
 type Method = (this: Table, key: unknown, item?: unknown) => unknown;
 type TableClass = (new (items?: never) => Table) & { readonly prototype: Table };
 
-/** Like a native method, each of ours may be replaced, for example by a polyfill. */
-const REPLACEABLE = { writable: true, configurable: true };
-
 const indexes = new WeakMap<Table, Index>();
 
 /** A key that no table contains, used to make a look-up fail. */
@@ -133,7 +130,8 @@ function comparingValues<Native extends object>(native: Native): Native {
     }
   }
   const define = (name: string, value: Method): void => {
-    if (name in Base.prototype) Object.defineProperty(Comparing.prototype, name, { value, ...REPLACEABLE });
+    if (name in Base.prototype)
+      Object.defineProperty(Comparing.prototype, name, { value, writable: true, configurable: true });
   };
   for (const name of ["has", "get", "delete", "add", "set", "getOrInsert", "getOrInsertComputed"]) {
     const original = Reflect.get(Base.prototype, name) as Method;
@@ -183,28 +181,29 @@ const SET_OPERATIONS: Readonly<Record<string, (set: AnySet, other: AnySet) => un
   isDisjointFrom: (set, other) => ![...set].some((one) => other.has(one)),
 };
 
+/** A polyfill may assign to the method, but does not replace it: it would take the positions of ids for members. */
+function defineLasting(owner: object, name: string, method: unknown): void {
+  Object.defineProperty(owner, name, { get: () => method, set() {}, configurable: true });
+}
+
 for (const [name, operation] of Object.entries(SET_OPERATIONS))
-  Object.defineProperty(SpecSet.prototype, name, {
-    ...REPLACEABLE,
-    value(this: AnySet, other: AnySet): unknown {
-      // The native method throws for an argument that is not like a set, such as an array.
-      new Set().isSubsetOf(other);
-      if (isIndexed(other))
-        refuseMistake(
-          `calls ${name}() of a native Set with a List, whose positions then count as its members; call toSet() on the List`,
-        );
-      return operation(this, other);
-    },
+  defineLasting(SpecSet.prototype, name, function (this: AnySet, other: AnySet): unknown {
+    // The native method throws for an argument that is not like a set, such as an array.
+    new Set().isSubsetOf(other);
+    if (isIndexed(other))
+      refuseMistake(
+        `calls ${name}() of a native Set with a List, whose positions then count as its members; call toSet() on the List`,
+      );
+    return operation(this, other);
   });
 
-Object.defineProperty(SpecMap, "groupBy", {
-  ...REPLACEABLE,
-  value(items: Iterable<unknown>, keyOf: (item: unknown, at: number) => unknown): Map<unknown, unknown[]> {
-    const groups = new SpecMap<unknown, unknown[]>();
-    for (const [at, item] of [...items].entries()) {
-      const key = keyOf(item, at);
-      if (groups.get(key)?.push(item) === undefined) groups.set(key, [item]);
-    }
-    return groups;
-  },
-});
+function groupBy(
+  items: Iterable<unknown>,
+  keyOf: (item: unknown, at: number) => unknown,
+): Map<unknown, unknown[]> {
+  const groups = new SpecMap<unknown, unknown[]>();
+  for (const [at, item] of [...items].entries()) groups.getOrInsert(keyOf(item, at), []).push(item);
+  return groups;
+}
+
+defineLasting(SpecMap, "groupBy", groupBy);
