@@ -203,7 +203,7 @@ export const REVISED_FILES: readonly string[] = [
   "zab/bugs.ts 729cf568555f214a 4b06df4e350b10ba a444281dfa09aea4@13 729cf568555f214a@19",
   "zab/change.ts c14703732e29abfb 5fdee1a0bdc381a4 0f26603dc45580b4@14 5cffec20b5d8eb73@15 d0a3403d808895cd@16 b2e2c499f7add357@17 81ddced347a98941@19",
   "zab/connections.ts bf5a3b880b4d5480 46bab1e3f6976a2e ddbb6c7f3f84d869@13 1bc4b8f5bb456174@15 bf5a3b880b4d5480@19",
-  "zab/counting-rules.ts bba8b88c69185570 a289d7871e537f4a 9b547e0df16a5954@19",
+  "zab/counting-rules.ts 2cb4712b721de736 c6cc63d52b8f4c69 9b547e0df16a5954@19",
   "zab/define.ts eaddb6d086bc2fc7 f7af0b365c964157 04e361a5667156ff@14 3e696b8760b8e953@16 df79af9c49912eda@17 eaddb6d086bc2fc7@19",
   "zab/election-interface.ts 032cbf78c571529e e3b0c44298fc1c14 032cbf78c571529e@19",
   "zab/elections.ts 06129c0c2a063fdb 60c3fd69ac16407c 3e8e0c84abdc4b6a@15 dfdcda3f239304d5@16 77b9c14871e8714f@18 06129c0c2a063fdb@19",
