@@ -1,5 +1,6 @@
 /** A command that hangs fails its test, and does not block the later tests. */
 import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { cleanEnvironment, ROOT, Scratch, specText } from "../cli/binary.ts";
@@ -13,8 +14,9 @@ test("a hung command is killed and named, in a warm process and in a new one", {
   const config = join(ROOT, "test/fixtures/hung-commands/vitest.config.ts");
   const words = ["node_modules/vitest/vitest.mjs", "run", "--config", config, "--reporter", "json"];
   const env = { ...cleanEnvironment(), ENDLESS_SPEC: spec, TMPDIR: scratch.directory };
-  const { stdout } = spawnSync(process.execPath, words, { cwd: ROOT, env, encoding: "utf8" });
-  const [{ assertionResults }] = JSON.parse(stdout).testResults;
+  const results = join(scratch.directory, "results.json");
+  spawnSync(process.execPath, [...words, "--outputFile", results], { cwd: ROOT, env });
+  const [{ assertionResults }] = JSON.parse(readFileSync(results, "utf8")).testResults;
   const hung = [expect.stringMatching(/this command did not end within 2 s: .* describe .*endless\.ts/)];
   expect(assertionResults).toMatchObject([
     { status: "failed", failureMessages: hung },

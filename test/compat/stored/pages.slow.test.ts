@@ -18,6 +18,10 @@ test.each(FROZEN_VERSIONS)("the page opens the reports of %s", { tags: "costly" 
     const { subject, traces } = snapshotOfReport(text);
     expect(subject.verdict).toBe(report.verdict);
     expect(traces[0].steps).toHaveLength(report.violations[0]?.trace.length ?? 0);
+    if (report.summary !== undefined) {
+      expect(subject.summary).toEqual(report.summary);
+      continue;
+    }
     for (const { name } of report.bounds.filter(({ hit }) => hit))
       expect(JSON.stringify(subject.summary)).toContain(name);
   }
