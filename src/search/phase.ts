@@ -21,6 +21,9 @@ export const PHASE = {
   merge: 13,
   take: 14,
   join: 15,
+  // stuck/
+  reach: 17,
+  settle: 18,
   /** The workers leave their loop. */
   end: 16,
 } as const;

@@ -8,6 +8,7 @@ import type { PathCounts } from "../engine/objections/paths.ts";
 import type { Check } from "../engine/properties/check.ts";
 import { STOP, stopTraits } from "../engine/stop.ts";
 import { CONTROL, coverageOf, STATS, total } from "../engine/store/memory.ts";
+import { needsStuckRule } from "../engine/stuck/stuck-rule.ts";
 import type { AuditedShare } from "../sanitizer/audit/audit-plan.ts";
 import { type ActionDefinition, isTemporal } from "../spec/model/definitions.ts";
 import { appliedView } from "../spec/model/front-end.ts";
@@ -29,6 +30,7 @@ import type {
   UntracedViolation,
 } from "./result.ts";
 import type { Undecided } from "./stopped.ts";
+import { STUCK } from "./stuck/control.ts";
 import { noteCuttingConstraints, noteUntested } from "./untested.ts";
 
 /** A variable is reported as slow if it has at least this many values, and at least one value per ten states. */
@@ -55,6 +57,8 @@ export interface SearchData extends StateCounts, CopiedFields {
   readonly growing: string;
   /** See `SearchResult.excused`. */
   readonly excused: number;
+  /** See `SearchResult.mayBeStuck`. */
+  readonly mayBeStuck: boolean;
   readonly undecided: readonly Undecided[];
   readonly actions: Record<string, { enabled: number; generated: number }>;
   readonly storedBytes: number;
@@ -140,6 +144,7 @@ export class ResultData {
     const distinct = this.total(STATS.distinct);
     let depth = control[CONTROL.levelCount] - 1;
     if (depth > 0 && levels[2 * depth + 1] === 0) depth--;
+    const isDecided = control[STUCK.isDecided] === 1;
     const actionNames = model.actions.map(({ name }) => name);
     const networks = [...model.learnedNetworks].map(({ name }) => name);
     const { rounds, keptTypes } = this.#options.plan.learned ?? FIRST_ATTEMPT;
@@ -151,7 +156,8 @@ export class ResultData {
       distinct,
       queued: distinct - this.total(STATS.expanded),
       boundTerminal: this.total(STATS.boundTerminal),
-      excused: this.total(STATS.excused),
+      excused: isDecided && control[STUCK.needsOnlyStep] === 0 ? 0 : this.total(STATS.excused),
+      mayBeStuck: this.#options.deadlock && needsStuckRule(model) && !isDecided,
       depth,
       levels: Array.from({ length: depth + 1 }, (_, at) => levels[2 * at + 1]),
       properties: joinedByName(this.#properties()),

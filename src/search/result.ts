@@ -170,6 +170,8 @@ export interface SearchResult {
   };
   /** The number of stuck states that are not final, and no deadlocks only because of a bound or budget; absent if 0. */
   readonly excused?: number;
+  /** Set if it is not known whether every state can reach a final state; see engine/stuck/stuck-rule.ts. */
+  readonly mayBeStuck?: true;
   /** Distinct states of each depth. */
   readonly levels: readonly number[];
   readonly properties: readonly PropertyResult[];

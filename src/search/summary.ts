@@ -58,6 +58,7 @@ export function resultOf(
     workers: options.workers,
     states,
     ...((outcomes?.excused ?? 0) === 0 ? {} : { excused: outcomes!.excused }),
+    ...(outcomes?.mayBeStuck && { mayBeStuck: true }),
     levels: counted.levels,
     properties: outcomes?.properties ?? [],
     bounds: outcomes?.bounds ?? [],

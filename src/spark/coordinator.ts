@@ -133,6 +133,7 @@ export function coordinatorOf(model: Model, given: SearchOptions, memory: Shared
         return state >= starts[depth] && state < starts[depth + 1] ? marks[state] : 0;
       },
       isSampled: false,
+      whyStuck: null,
       audit: null,
     });
     const { violation, path } = orEarlierViolation(found, engine.model, options);

@@ -2,10 +2,11 @@
  * Quorums with Byzantine nodes. The spec declares only the honest nodes. A faulty node has no state and takes no step:
  * it may have signed any vote, so it counts towards every quorum (docs/guides/RECIPES.md).
  */
-import { callSite, type SourceLocation } from "./call-site.ts";
+import { callSite } from "./call-site.ts";
 import { RuleError, SpecError } from "./errors.ts";
 import type { Note } from "./notes.ts";
-import { factsAt } from "./source-facts.ts";
+import { Scoped } from "./scoped.ts";
+import { hasWord } from "./source-facts.ts";
 import { type Id, IdSet } from "./values/ids.ts";
 
 /** For each set of honest nodes that has a quorum test: whether some test counts faulty nodes. */
@@ -13,6 +14,9 @@ const hasFaulty = new WeakMap<IdSet, boolean>();
 
 /** For each set of honest nodes: the note about a quorum that they cannot form alone. */
 const tooLarge = new WeakMap<IdSet, Note>();
+
+/** While this is set, a quorum has no vote of a faulty node. @internal */
+export const areTraitorsSilent = new Scoped(false);
 
 /**
  * Returns a test for a quorum of `size` nodes, to which the `faulty` nodes add their votes for free. The default size
@@ -41,7 +45,7 @@ export function byzantineQuorum<Node extends Id>(
     tooLarge.set(honest, {
       kind: "quorum",
       name: honest.name,
-      message: `${call} needs ${needed} votes, but the honest nodes have only ${honest.size}. So silent faulty nodes block this quorum forever, which the deadlock check does not see. Lower the quorum, add honest nodes, or check only safety with --no-deadlock`,
+      message: `${call} needs ${needed} votes, but the honest nodes have only ${honest.size}. So silent faulty nodes block this quorum forever. Lower the quorum, add honest nodes, or check only safety with --no-deadlock`,
       location: callSite(),
     });
   return (voters) => {
@@ -50,7 +54,7 @@ export function byzantineQuorum<Node extends Id>(
       throw new RuleError(
         `passes ${String(votes)} votes to ${call}; count each of the ${honest.size} honest nodes at most once, and no faulty node`,
       );
-    return votes + faulty >= needed;
+    return votes + (areTraitorsSilent.value ? 0 : faulty) >= needed;
   };
 }
 
@@ -59,22 +63,16 @@ export function notesOfQuorums(idSets: readonly IdSet[]): Note[] {
   return idSets.flatMap((set) => tooLarge.get(set) ?? []);
 }
 
-/**
- * Returns what a verdict assumes about the quorums of the spec at `place`. Faulty nodes may also stay silent, which the
- * search never tries. `progress` names the checks that silence could make fail. @internal
- */
-export function assumedOfQuorums(
-  idSets: readonly IdSet[],
-  place: SourceLocation | null,
-  progress: readonly string[],
-): string[] {
+/** Whether some quorum test counts faulty nodes. @internal */
+export function hasTraitors(idSets: readonly IdSet[]): boolean {
   const tested = idSets.filter((set) => hasFaulty.has(set));
   // A spec may create its test only inside an action, which has not run yet.
-  const isUsed =
-    tested.length > 0
-      ? tested.some((set) => hasFaulty.get(set))
-      : factsAt(place)?.words.some(([word]) => word === "byzantineQuorum()");
-  if (!isUsed) return [];
+  return tested.length > 0 ? tested.some((set) => hasFaulty.get(set)) : hasWord("byzantineQuorum()");
+}
+
+/** Returns what a verdict assumes about quorums. `progress` names the properties that silent nodes could violate. @internal */
+export function assumedOfQuorums(idSets: readonly IdSet[], progress: readonly string[]): string[] {
+  if (!hasTraitors(idSets)) return [];
   return [
     "no step needs a byzantineQuorum() test to be false",
     ...(progress.length === 0 ? [] : [`faulty nodes always vote (for ${progress.join(", ")})`]),

@@ -18,7 +18,7 @@ import { expansionsOf } from "./first-difference.ts";
 
 const PATHS_MAX = 30;
 
-export type Counterexample = Pick<Violation, "kind" | "property" | "trace">;
+export type Counterexample = Pick<Violation, "kind" | "property" | "trace" | "cannotEnd">;
 
 /** The parameters of the failing check, and the shortcuts that it had off. */
 export interface FailingModel {
@@ -60,7 +60,7 @@ function hasAction({ actions }: Model, { actionName }: TraceStep): boolean {
   return actions.some(({ name }) => name === actionName);
 }
 
-function failsAlong(model: Model, { kind, property, trace }: Counterexample): boolean {
+function failsAlong(model: Model, { kind, property, trace, cannotEnd }: Counterexample): boolean {
   const stepper = new Stepper(model, { keepsIgnored: true });
   let paths = stepper
     .initialStates()
@@ -71,7 +71,9 @@ function failsAlong(model: Model, { kind, property, trace }: Counterexample): bo
     paths = firstByKey(longer, ({ states }) => stepper.keyOf(states.at(-1)!)).slice(0, PATHS_MAX);
   }
   return paths.some((path) =>
-    findingsAt(stepper, path).some((one) => one.kind === kind && one.name === property),
+    findingsAt(stepper, path, { mayBeStuck: cannotEnd === true }).some(
+      (one) => one.kind === kind && one.name === property,
+    ),
   );
 }
 

@@ -36,7 +36,7 @@ export function runInfo(
   const { statesMax, depthMax, secondsMax, memoryBytesMax, properties } = search;
   const unlimitedFaults = model.unlimitedBudgets.filter(({ fault }) => fault).map(({ name }) => name);
   const roundsBudget = unlimitedRoundsOf(model);
-  const ofQuorums = assumedOfQuorums(model.idSets, spec.location, progressChecks(model, options));
+  const ofQuorums = assumedOfQuorums(model.idSets, temporalNames(model, options));
   const notes = [...model.notes, ...(search.deadlock ? notesOfQuorums(model.idSets) : [])];
   const assumed = [
     ...(roundsBudget !== null && search.plan.method === "reduce" ? [LARGE_ROUNDS] : []),
@@ -118,9 +118,9 @@ function networksToAdvise(model: Model): string[] {
 }
 
 /** Names the checks of a run that can fail because a step is disabled. */
-function progressChecks(model: Model, { search }: CheckedOptions): string[] {
+function temporalNames(model: Model, { search }: CheckedOptions): string[] {
   const temporal = model.checkedProperties(search.properties).filter(({ kind }) => isTemporal(kind));
-  return [...temporal.map(({ name }) => name), ...(search.deadlock ? ["the deadlock check"] : [])];
+  return temporal.map(({ name }) => name);
 }
 
 /** Returns the fields of RunInfo that a TLA+ spec or `--refines` adds or overrides. */

@@ -28,7 +28,14 @@ export function scenarioIn({ initial, steps, expect }: Fields, wrong: Wrong) {
     );
   const stepAt = (step: unknown, at: number): ScenarioStep =>
     stepOf(step, (message, ...keys) => wrong(message, "steps", at, ...keys));
-  return { scenario: { initial: initial ?? null, steps: steps.map(stepAt) }, claim };
+  return {
+    scenario: {
+      initial: initial ?? null,
+      steps: steps.map(stepAt),
+      endsStuck: claim?.outcome === "deadlock",
+    },
+    claim,
+  };
 }
 
 /** Returns the value of the field `refusedAt`. */

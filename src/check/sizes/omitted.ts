@@ -149,7 +149,9 @@ function omittedBy(row: SearchedRow, rows: readonly EndedRow[]): Omitted {
     return verdict === "not-checked" && why === undefined;
   };
   return {
-    deadlocks: wantsDeadlocks(size.options) && !complete.some(({ run }) => run.deadlockChecked),
+    deadlocks:
+      wantsDeadlocks(size.options) &&
+      !complete.some(({ run, result }) => run.deadlockChecked && !result.mayBeStuck),
     temporal: selectedNames(size, true).filter(
       (name) => isOmitted(name) && !complete.some((one) => resultOf(one, name)?.verdict === "holds"),
     ),

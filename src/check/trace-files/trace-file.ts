@@ -136,7 +136,7 @@ function fromItf(document: Fields, wanted: string | null): Trace {
       messageFields: meta.messageFields,
       parameters: parametersOf(parameters),
     }),
-    scenario: { initial: differencesFrom(states[0] ?? {}), steps },
+    scenario: { initial: differencesFrom(states[0] ?? {}), steps, endsStuck: claim === "deadlock" },
     claim: claim === null ? null : parseClaim(claim),
   };
 }
@@ -157,6 +157,7 @@ function traceIn(document: Fields, where: string, given: unknown, claim: string 
           : stateDifferences(recorded, Object.fromEntries(known), networks);
       },
       steps: trace.slice(1).map((step, at) => stepIn(step, `${where}[${at + 1}]`)),
+      endsStuck: claim === "deadlock",
     },
     claim: claim === null ? null : parseClaim(claim),
   };

@@ -6,12 +6,12 @@
  * it. A limit does so if it blocks a step of the protocol that could matter:
  *
  * - a step that would change more than budgets;
- * - a step whose changes are unknown, because `within` has returned false, or because the step reads the budget that it lacks;
+ * - a step that a higher bound would enable, or that reads the budget that it lacks;
  * - a tick of the clock, if an action of the protocol reads the time in this state.
  *
  * A guard that is false because of `left` blocks no step. The budget may then be a rule of the protocol, such as three tries.
  *
- * So no blocked step would end a deadlock. An excused state may be a deadlock too, and reports count these.
+ * These rules see one state. After a complete search, stuck/stuck-rule.ts also follows the paths from each state.
  * A spec with a front end keeps the rule of TLC: every step is progress, even one that changes nothing.
  */
 
@@ -51,6 +51,8 @@ export interface Attempts<State> {
   readonly instances: readonly Instance[];
   /** Returns one attempt for each message that the instance can receive, or just one if it receives none. */
   attemptsOf(instance: Instance, state: State): readonly EnablednessEvaluation[];
+  /** See raised.ts. */
+  wantsHigherBound(instance: Instance, state: State): boolean;
   amountLeft(budget: StateVariable, state: State): number;
   isFinal(state: State): boolean;
 }
@@ -89,7 +91,7 @@ export class DeadlockRule<State> {
     this.#attempts = attempts;
     const { instances } = attempts;
     this.#ownCrashes = model.actions
-      .filter(isOwnCrash)
+      .filter((action) => isOwnCrash(action))
       .map(({ name }) => instances.filter(({ action }) => action.name === name));
     this.#movers = new Candidates(instances);
     this.#recoveries = new Candidates(instances.filter(({ action }) => this.#mayRecover(action)));
@@ -132,19 +134,21 @@ export class DeadlockRule<State> {
   }
 
   #standstill(state: State, movers: Candidates): Standstill | null {
-    if (this.#some(movers, state, (action, attempt) => this.#moves(action, attempt, state))) return null;
+    if (this.#some(movers, state, ({ action }, attempt) => this.#moves(action, attempt, state))) return null;
     if (this.#attempts.isFinal(state)) return "final";
-    const isExcused = this.#some(this.#blocked, state, (action, one) => this.#excuses(action, one, state));
+    const isExcused = this.#some(this.#blocked, state, (instance, one) =>
+      this.#excuses(instance, one, state),
+    );
     return isExcused ? "bound" : "deadlock";
   }
 
   #some(
     among: Candidates,
     state: State,
-    test: (action: ActionDefinition, one: EnablednessEvaluation) => boolean,
+    test: (instance: Instance, one: EnablednessEvaluation) => boolean,
   ): boolean {
     return among.some((instance) =>
-      this.#attempts.attemptsOf(instance, state).some((attempt) => test(instance.action, attempt)),
+      this.#attempts.attemptsOf(instance, state).some((attempt) => test(instance, attempt)),
     );
   }
 
@@ -155,13 +159,11 @@ export class DeadlockRule<State> {
     return threw || outcomes.some((outcome) => outcome.lacks.length === 0 && isProgress(outcome));
   }
 
-  #excuses(
-    action: ActionDefinition,
-    { isBounded, reads, outcomes }: EnablednessEvaluation,
-    state: State,
-  ): boolean {
+  #excuses(instance: Instance, { isBounded, reads, outcomes }: EnablednessEvaluation, state: State): boolean {
+    const { action } = instance;
     if (isBounded && action.name === this.#model.building.clocks?.tick) return this.#isTimeRead(state);
-    if (isBounded && this.#mayBeOfProtocol(action)) return true;
+    if (isBounded && this.#mayBeOfProtocol(action) && this.#attempts.wantsHigherBound(instance, state))
+      return true;
     return outcomes.some((outcome) => {
       const { lacks, changes } = outcome;
       if (lacks.length === 0) return false;
@@ -194,12 +196,21 @@ export class DeadlockRule<State> {
     return action.fault === "heal" || (mayBeDown && isRestart(kindOf(action)));
   }
 
-  /** A restart of a running node is no recovery. It may end a deadlock, but a protocol cannot rely on it. */
-  #isRecovery(action: ActionDefinition, outcome: AttemptedOutcome, state: State): boolean {
-    const kind = outcome.fault === action.fault ? kindOf(action) : outcome.fault;
+  /** Whether a fault is a recovery. A restart of a running node may end a deadlock, but a protocol cannot rely on it. */
+  endsOutage(
+    action: ActionDefinition,
+    { fault, changes }: Pick<AttemptedOutcome, "fault" | "changes">,
+  ): boolean | "if a node is down" {
+    const kind = kindOfOutcome(action, fault);
     if (!isRestart(kind)) return kind === "heal";
-    if (outcome.changes.some((variable) => wholeOf(variable).name === this.#down)) return true;
-    if (action.isStandardFault === true) return false;
+    if (changes.some((variable) => wholeOf(variable).name === this.#down)) return true;
+    const mayBeDown = this.#marksCrashes || this.#ownCrashes.length > 0;
+    return action.isStandardFault !== true && mayBeDown && "if a node is down";
+  }
+
+  #isRecovery(action: ActionDefinition, outcome: AttemptedOutcome, state: State): boolean {
+    const ends = this.endsOutage(action, outcome);
+    if (typeof ends === "boolean") return ends;
     if (this.#marksCrashes && this.#mayHaveHadFault(state)) return true;
     return this.#ownCrashes.some((crash) => this.#mayUndo(outcome, crash, state));
   }
@@ -240,6 +251,16 @@ function wholeOf(variable: StateVariable): StateVariable {
   return variable.partOf ?? variable;
 }
 
-function isOwnCrash({ name, fault, isStandardFault }: ActionDefinition): boolean {
-  return isStandardFault !== true && (fault === "crash" || (fault === "other" && name === "Crash"));
+export function kindOfOutcome(action: ActionDefinition, fault: FaultKind | null): FaultKind | null {
+  return fault === action.fault ? kindOf(action) : fault;
+}
+
+/** Whether an action, or its outcome with the kind `fault`, is a crash that the spec models itself. */
+export function isOwnCrash(action: ActionDefinition, fault = action.fault): boolean {
+  const isCrash = fault === "crash" || (fault === "other" && action.name === "Crash");
+  return isCrash && action.isStandardFault !== true;
+}
+
+export function hasOwnCrashes({ actions }: Model): boolean {
+  return hasWord(CRASH_OUTCOME) || actions.some((action) => isOwnCrash(action));
 }

@@ -85,7 +85,9 @@ class PlainSource implements ValueSource {
     return this.#values.valueOf(slot, this.#parts.rename(this.#parts.kindAt[slot], id, this.#renaming));
   }
 
-  noteBound(): void {}
+  noteBound(_: unknown, isWithin: boolean): boolean {
+    return isWithin;
+  }
 
   assertOpen(): void {}
 }

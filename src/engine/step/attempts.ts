@@ -7,6 +7,7 @@ import type { AttemptedOutcome, Attempts, EnablednessEvaluation } from "../evalu
 import { evaluateAction } from "../evaluation/evaluate-spec.ts";
 import { type Instance, messagesFor } from "../evaluation/instances.ts";
 import { Recorder } from "../evaluation/observe.ts";
+import { wantsHigherBound } from "../evaluation/raised.ts";
 
 type Parts = readonly unknown[];
 
@@ -30,6 +31,10 @@ export class PlainAttempts implements Attempts<Parts> {
 
   isFinal(parts: Parts): boolean {
     return this.#stepper.isFinal(parts);
+  }
+
+  wantsHigherBound(instance: Instance, parts: Parts): boolean {
+    return wantsHigherBound(instance, (slot) => parts[slot]);
   }
 
   amountLeft({ firstSlot }: StateVariable, parts: Parts): number {

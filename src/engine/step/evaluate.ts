@@ -31,6 +31,7 @@ export interface EvaluatedFailure
     | "failedStep"
     | "falseConjunct"
     | "explanation"
+    | "cannotEnd"
   > {
   readonly step: number;
   readonly kind: Exclude<ViolationKind, "scenario" | "no-progress">;

@@ -6,6 +6,7 @@
 import { firstByKey } from "../../base/maps.ts";
 import { EvaluationError, messageOf, SpecError } from "../../spec/errors.ts";
 import { takesStepsBeforeError } from "../../spec/model/ordered.ts";
+import { whyStuck } from "../stuck/stuck-rule.ts";
 import { differentInitialStates, differentStates, initialChoice, stepChoice } from "./choice.ts";
 import {
   type DecodedTrace,
@@ -73,6 +74,8 @@ export interface Scenario {
   readonly steps: readonly ScenarioStep[];
   /** Whether values may differ from the recorded ones. Each step then takes the next state closest to the recording. */
   readonly stepsOnly?: boolean;
+  /** Whether the last state should be a deadlock. It then also gets the short search for a final state. */
+  readonly endsStuck?: boolean;
 }
 
 export interface ScenarioRun {
@@ -136,7 +139,8 @@ export function runScenario(stepper: Stepper, scenario: Scenario, onState?: OnSt
     const path = { states, actions, label };
     const failed = failedProperties(stepper, path);
     expectSameFindings(stepper, path, failed);
-    findings.push(...findingsAt(stepper, path, failed));
+    const mayBeStuck = scenario.endsStuck === true && actions.length === scenario.steps.length;
+    findings.push(...findingsAt(stepper, path, { failed, mayBeStuck }));
     for (const constraint of stepper.constraintsBroken(parts))
       outside.push({ step: states.length - 1, constraint });
   };
@@ -167,21 +171,30 @@ function beforeError<T>(run: () => T): T {
   return takesStepsBeforeError.during(true, run);
 }
 
+interface FindingsOptions {
+  /** The result of `failedProperties`, if the caller has it. */
+  readonly failed?: readonly EvaluatedFailure[];
+  /** Whether to look for a deadlock that only a search from the last state shows. */
+  readonly mayBeStuck?: boolean;
+}
+
 /** Returns all failures at the end of a path: failed properties, actions that throw, and deadlock. */
 export function findingsAt(
   stepper: Stepper,
   path: DecodedTrace,
-  failed: readonly EvaluatedFailure[] = failedProperties(stepper, path),
+  { failed = failedProperties(stepper, path), mayBeStuck = false }: FindingsOptions = {},
 ): EvaluatedFailure[] {
   const parts = path.states.at(-1)!;
   const findings = [...failed];
   // The search does not expand a state that violates a constraint.
   if (stepper.constraintsBroken(parts).length > 0) return findings;
   const { errors } = evaluated("an m.history update", () => stepper.expand(parts));
-  if (errors.length > 0) findings.push(...failedActions(stepper, path));
-  else if (evaluated("m.final()", () => stepper.isDeadlock(parts)))
-    findings.push(deadlock(path.states.length - 1, stepper.deadlocks.whyStuck(parts)));
-  return findings;
+  if (errors.length > 0) return [...findings, ...failedActions(stepper, path)];
+  const step = path.states.length - 1;
+  if (evaluated("m.final()", () => stepper.isDeadlock(parts)))
+    return [...findings, deadlock(step, stepper.deadlocks.whyStuck(parts))];
+  const why = mayBeStuck ? whyStuck(stepper, parts) : null;
+  return why === null ? findings : [...findings, { ...deadlock(step, why), cannotEnd: true }];
 }
 
 /** Evaluates spec code that belongs to no step, and wraps any error other than a SpecError. */

@@ -313,6 +313,8 @@ export interface Violation {
   readonly isInitial?: true;
   /** Set by the ordered search if TLC would report this temporal formula's violation with an invariant's exit code. */
   readonly isSafety?: true;
+  /** Set for a deadlock that only the paths from its state show; see stuck/stuck-rule.ts. */
+  readonly cannotEnd?: true;
   /** For a temporal property: the loop at the end of the trace. */
   readonly ending?: LassoLoop;
   /** Set if the temporal property was shown to hold with weak fairness for these actions, each of which is needed. */

@@ -54,7 +54,7 @@ export const CONTROL = {
 
 const RANGES_AT = 80;
 const RANGE_WORDS = 8;
-export const CONTROL_WORDS = RANGES_AT + 8 * RANGE_WORDS;
+export const CONTROL_WORDS = RANGES_AT + 9 * RANGE_WORDS;
 
 /**
  * Maps named offsets within the `range`-th block of control words to indexes into `memory.control`. Each folder of

@@ -5,7 +5,9 @@ import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { AttemptedOutcome, Attempts, EnablednessEvaluation } from "../evaluation/deadlock.ts";
 import { BEYOND } from "../evaluation/decision-tree.ts";
 import { ROW } from "../evaluation/evaluation-tree.ts";
-import type { Instance } from "../evaluation/instances.ts";
+import { type Instance, instancesOf } from "../evaluation/instances.ts";
+import { wantsHigherBound } from "../evaluation/raised.ts";
+import { ReadCache, type StateReader } from "../evaluation/read-cache.ts";
 import { NOT_POSSIBLE } from "../parts/operations.ts";
 import type { Checks } from "../properties/checks.ts";
 import type { ActionEvaluations } from "./action-evaluations.ts";
@@ -27,6 +29,8 @@ export class MemoizedAttempts implements Attempts<Int32Array> {
   /** The search's own cache lacks the operations of blocked steps. A new result replaces the one in its place. */
   readonly #results = new Int32Array(RESULT_WORDS * RESULTS_MAX);
   #resultsVersion = -1;
+  /** By the instance of the declared model: the answers of `wantsHigherBound`. */
+  readonly #wantsHigher: readonly ReadCache<Int32Array, boolean>[];
 
   constructor(actions: ActionEvaluations, checks: Checks) {
     const { model, instances } = actions;
@@ -35,6 +39,14 @@ export class MemoizedAttempts implements Attempts<Int32Array> {
     this.#checks = checks;
     this.#variableAt = model.variables.flatMap((variable) => variable.slots.map(() => variable));
     this.#after = new Int32Array(model.slotCount);
+    const reader = declaredReader(actions);
+    this.#wantsHigher = instancesOf(actions.values.declared.actions).map(
+      (instance) => new ReadCache(reader, (partAt) => wantsHigherBound(instance, partAt)),
+    );
+  }
+
+  wantsHigherBound({ declared }: Instance, ids: Int32Array): boolean {
+    return this.#wantsHigher[declared].resultIn(ids);
   }
 
   isFinal(ids: Int32Array): boolean {
@@ -108,4 +120,16 @@ export class MemoizedAttempts implements Attempts<Int32Array> {
     }
     return results[at + 2];
   }
+}
+
+/** Reads the slots of the declared model. A split variable has no id in the engine, so it gets one here. */
+function declaredReader({ values }: ActionEvaluations): StateReader<Int32Array> {
+  const idOfBytes = new Map<string, number>();
+  return {
+    idAt: (ids, slot) =>
+      values.isSplitAt(slot)
+        ? idOfBytes.getOrInsert(values.bytesAt(ids, slot).join(), idOfBytes.size)
+        : ids[slot],
+    partAt: (ids, slot) => values.whole(ids)(slot),
+  };
 }

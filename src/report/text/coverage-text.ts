@@ -44,7 +44,8 @@ export function checkedInWords(run: RunInfo, result: SearchResult): string[] {
   return [...(parts.length === 0 ? [] : [parts.join("; ")]), ...undecidedInWords(run, result)];
 }
 
-function noDeadlock({ excused }: SearchResult): string {
+function noDeadlock({ excused, mayBeStuck }: SearchResult): string {
+  if (mayBeStuck) return "no state lacks a step, but it is undecided whether each can reach a final state";
   return excused === undefined
     ? "no deadlock"
     : `no deadlock, but a bound may hide one in ${plural(excused, "state")}`;

@@ -4,20 +4,25 @@ import { setMembers } from "../itf.ts";
 import type { RunInfo } from "../run-info.ts";
 
 const DEADLOCK_REMEDY = "If the protocol may end here, declare that with m.final(), or use --no-deadlock.";
+const ENDLESS_REMEDY =
+  "If the protocol may rightly wait or run forever from here, declare such states with m.final() too. A final state may have steps.";
 const RECOVERY_REMEDY =
   'If a fault ends an outage, give its action the option { fault: "heal" }, or give it { fault: "restart" } and give the crash { fault: "crash" }. If it is a retry, make it an ordinary action with m.budget().';
 const ACTOR_REMEDY =
   "An action is disabled while the first node among its arguments is down. If that node does not take the step, give the action the option by, such as { by: null }.";
 
 /** The message names the faults that are possible in the deadlock. One of the spec's own may be meant as progress. */
-export function deadlockRemedy({ message, trace }: Violation, { declared }: Partial<RunInfo>): string {
+export function deadlockRemedy(
+  { message, trace, cannotEnd }: Violation,
+  { declared }: Partial<RunInfo>,
+): string {
   const [, names = ""] = /([^;]*) (?:is a fault|are faults)/.exec(message) ?? [];
   const faults = names.trim().split(", ");
   const isOwn = declared?.actions.some(({ name, isBuiltIn }) => !isBuiltIn && faults.includes(name));
   const remedies = [
     ...(isOwn ? [RECOVERY_REMEDY] : []),
     ...(endsWithCrashedNode(trace, declared) ? [ACTOR_REMEDY] : []),
-    DEADLOCK_REMEDY,
+    cannotEnd ? ENDLESS_REMEDY : DEADLOCK_REMEDY,
   ];
   return remedies.join(" ");
 }

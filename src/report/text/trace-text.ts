@@ -218,6 +218,8 @@ export function headline(violation: Violation): string {
     case "no-progress":
       return `No progress towards ${which}${steps === 0 ? " from an initial state" : when}${place}`;
     case "deadlock":
+      if (violation.cannotEnd)
+        return `Deadlock${when}: the protocol is stuck, and cannot reach a final state`;
       return `Deadlock${when}: ${violation.message === "" ? "no action is enabled" : "the protocol is stuck"}${notation() === undefined ? ", and the state is not declared final" : ""}`;
     case "assertion":
       return `An assertion in action ${which} failed${when}${place}`;
@@ -439,8 +441,11 @@ function failureValueLines(violation: Violation, run: TracedModel, options: Text
   if (kind === "no-progress") return [paint.strong("The fair runs began in this state:"), ...lastState()];
   if (kind === "deadlock") {
     const why = violation.message === "" ? "No action is enabled" : "No step of the protocol has an effect";
+    const heading = violation.cannotEnd
+      ? "No final state is reachable from this state:"
+      : `${why} in this state:`;
     const remedy = notation() === undefined ? hang("", deadlockRemedy(violation, run), width) : [];
-    return [paint.strong(`${why} in this state:`), ...lastState(), ...remedy];
+    return [paint.strong(heading), ...lastState(), ...remedy];
   }
   if (isAction && (!options.compact || reads.length === 0))
     return [paint.strong("The action failed in this state:"), ...lastState()];

@@ -214,7 +214,8 @@ function inFairBehaviours({ properties }: SearchResult): string {
 }
 
 function whatHolds(run: RunInfo, result: SearchResult): string {
-  const noDeadlock = result.excused === undefined ? "no deadlock" : "no certain deadlock";
+  const noDeadlock =
+    result.excused === undefined && !result.mayBeStuck ? "no deadlock" : "no certain deadlock";
   if (result.properties.length === 0 && run.hasAssertions)
     return run.deadlockChecked ? `${noDeadlock}, and every assertion holds` : "every assertion holds";
   if (result.properties.length === 0) return `${noDeadlock} (no property was checked)`;

@@ -16,6 +16,7 @@ import { checkIfDue, stopExploration } from "../liveness/partial-checks.ts";
 import { hasTrait, sampleOf } from "../methods/search-kind.ts";
 import type { SearchOptions } from "../options.ts";
 import { PHASE, type PhaseId, type Phases } from "../phase.ts";
+import { afterWholeSearch } from "../stuck/phases.ts";
 import { insertGrowing, SLOTS_FIRST } from "../table-growth.ts";
 import { BreadthFirstPass } from "./breadth-first.ts";
 import { BFS, WITH_CENSUS } from "./control.ts";
@@ -238,8 +239,7 @@ export function mustEndLevels({ engine, control, options, resultData }: WorkerCo
 export function endLevels(context: WorkerContext): PhaseId {
   const isOpen = context.options.keepGoing || context.engine.findings.violations().length === 0;
   const isComplete = !context.mustStop && !context.resultData.isSampled;
-  if (isOpen && isComplete) context.engine.idle?.expectRealCoverage();
-  return context.temporal.isNeeded && isOpen && isComplete
-    ? context.temporal.start()
-    : stopExploration(context);
+  if (!isOpen || !isComplete) return stopExploration(context);
+  context.engine.idle?.expectRealCoverage();
+  return context.temporal.isNeeded ? context.temporal.start() : afterWholeSearch(context);
 }

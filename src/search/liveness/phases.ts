@@ -17,12 +17,12 @@
  */
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
-import { endExploration } from "../audit/phases.ts";
 import { takeLevel, takeRange } from "../bfs/levels.ts";
 import { expandLevel } from "../bfs/phases.ts";
 import type { WorkerContext } from "../context.ts";
 import { finish } from "../finish.ts";
 import { PHASE, type Phase, type PhaseId, type Phases } from "../phase.ts";
+import { afterWholeSearch } from "../stuck/phases.ts";
 import { TRACE } from "../trace/control.ts";
 import { markLevelBefore, nextTarget, targetOf, traceContext } from "../trace/phases.ts";
 import { LIVENESS } from "./control.ts";
@@ -36,7 +36,7 @@ export function livenessPhases(context: WorkerContext): Phases {
   const alone = (work: () => void) => () => (context.barrier.rank === 0 ? work() : undefined);
   const afterCheck = (): PhaseId => {
     if (isPartial(context)) return endCheck(context) ?? expandLevel(context);
-    return context.mustStop ? stopExploration(context) : endExploration(context);
+    return context.mustStop ? stopExploration(context) : afterWholeSearch(context);
   };
   let partialCount = 0;
   const deciding = (work: () => void, then: () => PhaseId): Phase => ({

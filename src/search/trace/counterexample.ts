@@ -47,6 +47,8 @@ export interface TraceContext
   readonly markOf: (ids: Int32Array, depth: number) => number;
   /** Whether the search skipped states, so that shorter paths may exist. */
   readonly isSampled: boolean;
+  /** Set if the finding is a state that cannot reach a final state; see search/stuck. */
+  readonly whyStuck: string | null;
   /** Null if the audit is off. */
   readonly audit: Pick<Audit, "expectStep" | "expectAnswer"> | null;
 }
@@ -75,7 +77,7 @@ export function explained(finding: Finding, context: TraceContext): Explained {
   const steps = context.isSampled ? shortened(path.steps, follow) : path.steps;
   const full = withAllMessages(context.engine, path.start, steps, {
     compare: (a, b) => compareSteps(context, a, b),
-    isEnd: (ids) => finding.check !== null || endsSo(finding, context, ids),
+    isEnd: (ids) => finding.check !== null || context.whyStuck !== null || endsSo(finding, context, ids),
   });
   return describe(finding, context, full);
 }
@@ -327,9 +329,11 @@ function describe(finding: Finding, context: TraceContext, { start, steps }: Enc
     ...(failureName !== finding.name && { failureName }),
     ...(finding.kind === "invariant" && finding.check!.property!.isInitial ? { isInitial: true } : {}),
     ...(asked === "constraint" || asked === "premise" ? { question: asked } : {}),
+    ...(context.whyStuck !== null && { cannotEnd: true }),
     instance,
     message:
       error?.message ??
+      context.whyStuck ??
       (finding.kind === "deadlock" ? context.transitions.deadlocks.whyStuck(states.at(-1)!) : null) ??
       (explain ? stepper.look(before, (s) => stepper.look(after, (t) => explain(s, t))) : ""),
     ...(finding.kind === "invariant" && falseConjunctIn(stepper, finding.name, after)),

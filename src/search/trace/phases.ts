@@ -14,6 +14,8 @@ import type { WorkerContext } from "../context.ts";
 import { finish } from "../finish.ts";
 import { orEarlierViolation } from "../ordered/earlier-violation.ts";
 import { PHASE, type PhaseId, type Phases } from "../phase.ts";
+import { STUCK } from "../stuck/control.ts";
+import { whyFoundIsStuck } from "../stuck/short-searches.ts";
 import { TRACE } from "./control.ts";
 import { explained, type TraceContext } from "./counterexample.ts";
 import { Marking } from "./marking.ts";
@@ -65,6 +67,10 @@ export function nextTarget(context: WorkerContext): PhaseId {
       control[TRACE.targetDepth] = levelDepth;
       if (context.isOnDisk) return context.disk!.marks.begin(levelDepth);
       engine.memory.marks.fill(0, 0, engine.space.table.roots.idCount);
+      if (kind === "deadlock" && control[STUCK.found] > 0) {
+        engine.memory.marks[control[STUCK.found] - 1] = 1;
+        return markLevelBefore(context, levelDepth);
+      }
       takeLevel(engine, levelDepth);
       return PHASE.mark;
     }
@@ -107,6 +113,7 @@ export function traceContext({ engine, disk, isOnDisk, resultData, audit }: Work
       return state < first || state >= end ? 0 : memory.marks[state];
     },
     isSampled: resultData.isSampled,
+    whyStuck: whyFoundIsStuck(engine),
     audit: audit.audit,
   };
 }

@@ -82,6 +82,9 @@ export type Exceeding = ReadonlyMap<Bound, number>;
 /** Collects the tests of lifted bounds that an action passes. */
 export const liftedTests = new Scoped<{ passed: BoundTest[]; exceeding: Exceeding } | null>(null);
 
+/** While this is set, `within` accepts an amount above its bound, and still reports that the bound was reached. */
+export const areBoundsRaised = new Scoped(false);
+
 /** Gives all lifted bounds a limit, for a search that only looks for a counterexample. */
 export const liftedLimit = new Scoped<number>(Number.POSITIVE_INFINITY);
 

@@ -1,0 +1,104 @@
+/**
+ * Gives the stored states without a mark a short search (engine/stuck/final-search.ts). Only the worker of rank 0 does that.
+ * It takes the states of a level in the order of their content, so the result does not depend on the workers.
+ */
+import type { Engine } from "../../engine/engine.ts";
+import { Stepper } from "../../engine/step/stepper.ts";
+import { CONTROL, STATS, total } from "../../engine/store/memory.ts";
+import { FinalSearch } from "../../engine/stuck/final-search.ts";
+import { hashOfState } from "../bfs/breadth-first.ts";
+import { rangeOf } from "../bfs/levels.ts";
+import { throwIfStopped } from "../liveness/stopping.ts";
+import { STUCK } from "./control.ts";
+
+/** The work (see `FinalSearch.work`) for each direction: this much, and one unit for each stored state. */
+const WORK_MIN = 300_000;
+
+interface StuckState {
+  readonly state: number;
+  readonly depth: number;
+}
+
+export class ShortSearches {
+  readonly #engine: Engine;
+  readonly #search: FinalSearch;
+  #workEnd = 0;
+  #stuck: StuckState | null = null;
+
+  constructor(engine: Engine) {
+    this.#engine = engine;
+    this.#search = searchIn(engine);
+    this.#grantWork();
+  }
+
+  /** Marks the states of a level that reach a final state. Returns false if one is stuck, or if the work is used up. */
+  settle(depth: number): boolean {
+    for (const state of this.#unmarkedAt(depth)) {
+      if (this.#stuck?.depth === depth || this.#search.work > this.#workEnd) break;
+      throwIfStopped(this.#engine.memory);
+      const reach = this.#search.reachFrom(this.#engine.values.all(idsOf(this.#engine, state)));
+      if (reach === "reaches") this.#engine.memory.marks[state] = 1;
+      if (reach === "stuck") this.#stuck = { state, depth };
+    }
+    return this.#stuck?.depth !== depth && this.#search.work <= this.#workEnd;
+  }
+
+  /** Looks for the stuck state with the least depth, and records the result. */
+  conclude(): void {
+    const { memory, findings } = this.#engine;
+    const { control } = memory;
+    const end = this.#stuck?.depth ?? control[CONTROL.levelCount];
+    this.#grantWork();
+    for (let depth = 0; depth < end && this.settle(depth);) depth++;
+    if (this.#stuck === null) {
+      control[STUCK.isDecided] = isAllMarked(this.#engine) ? 1 : 0;
+      return;
+    }
+    control[STUCK.found] = 1 + this.#stuck.state;
+    // A finding takes its depth from this word.
+    control[CONTROL.depth] = this.#stuck.depth;
+    findings.noteDeadlock();
+  }
+
+  #grantWork(): void {
+    this.#workEnd = this.#search.work + WORK_MIN + total(this.#engine.memory, STATS.distinct);
+  }
+
+  #unmarkedAt(depth: number): number[] {
+    const { memory, space, parts } = this.#engine;
+    const [first, end] = rangeOf(memory, depth, space.table.roots.idCount);
+    const found: { readonly state: number; readonly hash: number }[] = [];
+    for (let state = first; state < end; state++) {
+      if (memory.marks[state] === 1 || !space.table.has(state)) continue;
+      found.push({ state, hash: hashOfState(parts, idsOf(this.#engine, state), 0) });
+    }
+    return found.sort((a, b) => a.hash - b.hash).map(({ state }) => state);
+  }
+}
+
+function searchIn({ memory, values }: Engine): FinalSearch {
+  return new FinalSearch(
+    new Stepper(values.declared),
+    memory.control[STUCK.needsOnlyStep] === 1 ? "step" : "final",
+  );
+}
+
+function idsOf({ model, space }: Engine, state: number): Int32Array {
+  const ids = new Int32Array(model.slotCount);
+  space.table.load(state, ids);
+  return ids;
+}
+
+/** Returns null if no state was found. Another worker may build the trace, so this repeats the short search. */
+export function whyFoundIsStuck(engine: Engine): string | null {
+  const found = engine.memory.control[STUCK.found];
+  if (found === 0) return null;
+  const search = searchIn(engine);
+  search.reachFrom(engine.values.all(idsOf(engine, found - 1)));
+  return search.whyStuck;
+}
+
+export function isAllMarked({ memory, space }: Engine): boolean {
+  const marks = memory.marks.subarray(0, space.table.roots.idCount);
+  return marks.every((mark, state) => mark === 1 || !space.table.has(state));
+}
