@@ -529,6 +529,11 @@ export default defineSpec({
 
     // The source has no timeout for a leader without a quorum, so it ends if the oracle names every server in turn.
     m.final("AllLead", (s) => nodes.every((i) => s.get(server, i).state === "LEADING"));
+    // A quorum that broadcasts can do so forever.
+    m.final(
+      "Broadcasting",
+      (s) => 2 * nodes.count((i) => s.get(server, i).phase === "BROADCAST") > nodes.size,
+    );
 
     m.invariant("ShouldNotBeTriggered", (s) => s.get(exceptions).isEmpty(), {
       meaning: "no server reaches a case that the original spec, Zab.tla, marks as an error",

@@ -445,7 +445,13 @@ export function declareEnsemble(
     });
   }
 
-  m.final("Settled", (s) => nodes.some((i) => awaitsTimeout(s, i) || hasDeliveredToAll(s, i)));
+  // A leader gives way to a rival only after a timeout, which this model counts as a fault.
+  const hasRivals = (s: StateView): boolean => nodes.count((i) => s.get(server, i).role === "leading") > 1;
+
+  m.final(
+    "Settled",
+    (s) => hasRivals(s) || nodes.some((i) => awaitsTimeout(s, i) || hasDeliveredToAll(s, i)),
+  );
 
   return {
     nodes,

@@ -70,7 +70,7 @@ export function hasTraitors(idSets: readonly IdSet[]): boolean {
   return tested.length > 0 ? tested.some((set) => hasFaulty.get(set)) : hasWord("byzantineQuorum()");
 }
 
-/** Returns what a verdict assumes about quorums. `progress` names the properties that silent nodes could violate. @internal */
+/** Returns what a verdict assumes about quorums. `progress` names the temporal properties. @internal */
 export function assumedOfQuorums(idSets: readonly IdSet[], progress: readonly string[]): string[] {
   if (!hasTraitors(idSets)) return [];
   return [

@@ -9,11 +9,14 @@ import { listed } from "../../base/text/layout.ts";
 import { unobserved } from "../evaluation/raised.ts";
 import { avalanche } from "../parts/words.ts";
 import type { Parts, Stepper } from "../step/stepper.ts";
-import { statesWithoutOutage } from "./outages.ts";
 import { RaisedModel, type RaisedState, type RaisedStep } from "./raised-model.ts";
+import { type Reachable, reachableIn } from "./reachable.ts";
 
-/** "unknown" means that the search was too large, or that the spec has thrown an error beyond its limits. */
-export type Reach = "reaches" | "stuck" | "unknown";
+/** "excused" means that the spec throws an error beyond its limits, as it does if a bound is the length of an array. */
+export type Reach = "reaches" | "stuck" | "excused" | "too large";
+
+/** A final state; any step of the protocol from a state that is not final; or a state that passes a test. */
+export type Goal = "final" | "step" | ((parts: Parts) => boolean);
 
 /** One depth-first search. A path may have `excessMax` steps that exceed a limit. */
 interface Round {
@@ -21,14 +24,17 @@ interface Round {
   readonly statesMax: number;
 }
 
-/** The first round usually finds a correct protocol's way. Only the second round must be complete. */
+/** A state is stuck only if this round is complete. */
+const DECIDING: Round = { excessMax: 1, statesMax: 20_000 };
+
+/** The first round usually finds the way of a correct protocol. */
 const ROUNDS: readonly Round[] = [
   { excessMax: 32, statesMax: 300 },
-  { excessMax: 1, statesMax: 30_000 },
-  { excessMax: 2, statesMax: 5_000 },
-  { excessMax: 4, statesMax: 5_000 },
-  { excessMax: 8, statesMax: 5_000 },
-  { excessMax: 64, statesMax: 10_000 },
+  DECIDING,
+  { excessMax: 2, statesMax: 2_000 },
+  { excessMax: 4, statesMax: 2_000 },
+  { excessMax: 8, statesMax: 2_000 },
+  { excessMax: 64, statesMax: 4_000 },
 ];
 
 /** A call of the spec takes about as long as the visit of this many states. */
@@ -41,22 +47,22 @@ interface Frame {
 }
 
 /** "closed": the round has seen all states that the protocol can reach. "complete": all within `excessMax`. */
-type RoundEnd = "reaches" | "closed" | "complete" | "cut";
+type RoundEnd = "reaches" | "excused" | "closed" | "complete" | "cut";
 
 export class FinalSearch {
   readonly #model: RaisedModel;
   readonly #isGoal: (state: RaisedState) => boolean;
-  /** The keys of the states that are known to reach a goal. */
-  readonly #reaching = new Set<string>();
-  #withoutOutage: ReadonlySet<string> | null = null;
+  /** The results of earlier searches, by the key of a state. */
+  readonly #known = new Map<string, "reaches" | "excused">();
+  #reachable: Reachable | null = null;
   #visitCount = 0;
   // The actions that the last search has taken, and the limits that it has exceeded.
   readonly #taken = new Set<string>();
   readonly #exceeded = new Set<string>();
 
-  /** The goal is a final state, any step of the protocol from a state that is not final, or a state that passes a test. */
-  constructor(stepper: Stepper, goal: "final" | "step" | ((parts: Parts) => boolean)) {
-    const model = new RaisedModel(stepper);
+  /** With `isSilent`, Byzantine nodes cast no vote. */
+  constructor(stepper: Stepper, goal: Goal, isSilent = false) {
+    const model = new RaisedModel(stepper, isSilent);
     this.#model = model;
     this.#isGoal = (state) => {
       if (typeof goal === "function") return goal(model.partsOf(state));
@@ -69,49 +75,65 @@ export class FinalSearch {
     return this.#visitCount + WORK_OF_CALL * this.#model.callCount;
   }
 
-  reachFrom(parts: Parts): Reach {
-    this.#taken.clear();
-    this.#exceeded.clear();
-    return unobserved(() => this.#reachFrom(this.#model.stateOf(parts))) ?? "unknown";
+  /** Whether the state is among the first that the model reaches within its limits. */
+  isReachable(parts: Parts): boolean {
+    return unobserved(() => this.#firstStates().all.has(this.#model.stateOf(parts).key)) ?? false;
   }
 
-  /** Describes the last search, which has found a stuck state. */
-  get whyStuck(): string {
+  reachFrom(parts: Parts): Reach {
+    const start = this.#model.stateOf(parts);
+    let isComplete = false;
+    for (const round of ROUNDS) {
+      const end = this.#search(start, round);
+      if (end === "reaches" || end === "excused") return end;
+      if (end === "closed") return "stuck";
+      isComplete ||= end === "complete";
+    }
+    return isComplete ? "stuck" : "too large";
+  }
+
+  /** Says what the protocol can still do in a stuck state. */
+  whyStuck(parts: Parts): string {
+    this.#taken.clear();
+    this.#exceeded.clear();
+    this.#search(this.#model.stateOf(parts), DECIDING);
     const actions = this.#model.stepper.model.actions.filter(({ name }) => this.#taken.has(name));
     const moves =
       actions.length === 0
         ? "the protocol has no step"
         : `the protocol can take only ${listed(actions.map(({ name }) => name))}, and reaches no final state`;
     const raised = `, even in a short search with ${listed([...this.#exceeded].sort())} raised`;
-    return `without a further fault, ${moves}${this.#exceeded.size === 0 ? "" : raised}`;
+    return `${moves}${this.#exceeded.size === 0 ? "" : raised}`;
   }
 
-  #reachFrom(start: RaisedState): Reach {
-    let isComplete = false;
-    for (const round of ROUNDS) {
-      const end = this.#search(start, round);
-      if (end === "reaches") return end;
-      if (end === "closed") return "stuck";
-      isComplete ||= end === "complete";
-    }
-    return isComplete ? "stuck" : "unknown";
+  #firstStates(): Reachable {
+    this.#reachable ??= reachableIn(this.#model);
+    return this.#reachable;
   }
 
-  #search(start: RaisedState, { excessMax, statesMax }: Round): RoundEnd {
+  /** The states of the path on which a round ends share its result. */
+  #search(start: RaisedState, round: Round): RoundEnd {
+    const path: Frame[] = [];
+    const end = unobserved(() => this.#depthFirst(start, round, path)) ?? "excused";
+    if (end === "reaches" || end === "excused") for (const { state } of path) this.#known.set(state.key, end);
+    return end;
+  }
+
+  #depthFirst(start: RaisedState, { excessMax, statesMax }: Round, path: Frame[]): RoundEnd {
     const leastExcess = new Map<string, number>();
     const refused = new Set<string>();
-    const path: Frame[] = [];
     let visits = 0;
-    const reaches = (state: RaisedState, excess: number): boolean => {
-      if (this.#reaching.has(state.key) || this.#isGoal(state)) return true;
+    const visit = (state: RaisedState, excess: number): RoundEnd | null => {
+      const known = this.#known.get(state.key) ?? (this.#isGoal(state) ? "reaches" : null);
+      if (known !== null) return known;
       leastExcess.set(state.key, excess);
       this.#visitCount++;
       // The order of the actions varies, so that a path does not repeat one action that never helps.
       path.push({ state, excess, steps: this.#stepsFrom(state, avalanche(++visits + excessMax) >>> 1) });
-      return false;
+      return null;
     };
-    if (reaches(start, 0)) return "reaches";
-    for (let last = path.at(-1); last !== undefined; last = path.at(-1)) {
+    let end = visit(start, 0);
+    for (let last = path.at(-1); last !== undefined && end === null; last = path.at(-1)) {
       if (visits > statesMax) return "cut";
       const { done, value: step } = last.steps.next();
       if (done) {
@@ -121,12 +143,9 @@ export class FinalSearch {
       const excess = last.excess + Math.min(1, step.exceeds.length);
       if (excess >= (leastExcess.get(step.to.key) ?? Number.POSITIVE_INFINITY)) continue;
       if (excess > excessMax) refused.add(step.to.key);
-      else if (reaches(step.to, excess)) {
-        for (const { state } of path) this.#reaching.add(state.key);
-        return "reaches";
-      }
+      else end = visit(step.to, excess);
     }
-    return refused.isSubsetOf(leastExcess) ? "closed" : "complete";
+    return end ?? (refused.isSubsetOf(leastExcess) ? "closed" : "complete");
   }
 
   /** Yields the steps of the protocol. Those that exceed a limit come last. */
@@ -147,7 +166,6 @@ export class FinalSearch {
     const changes = model.changesOf(state, step);
     const ends = model.stepper.deadlocks.endsOutage(step.instance.action, { fault: step.fault, changes });
     if (ends !== "if a node is down") return ends;
-    this.#withoutOutage ??= statesWithoutOutage(model);
-    return !this.#withoutOutage.has(state.key);
+    return !this.#firstStates().withoutOutage.has(state.key);
   }
 }

@@ -1,5 +1,5 @@
 /**
- * The states and steps of a model whose bounds, budgets and constraints are raised, and whose Byzantine nodes are silent.
+ * The states and steps of a model whose bounds, budgets and constraints are raised.
  * A step names the limits that it exceeds. A budget that is used up stays at 0, so a test of `left` keeps its answer.
  *
  * It shares nothing with the engine: it numbers the parts itself, and has its own caches. Its methods throw if the spec does.
@@ -60,10 +60,11 @@ export class RaisedModel {
   readonly #isFinal: Cache<boolean>;
   readonly #broken: Cache<readonly string[]>;
 
-  constructor(stepper: Stepper) {
+  /** With `isSilent`, Byzantine nodes cast no vote. */
+  constructor(stepper: Stepper, isSilent: boolean) {
     const { model, instances, ignoringLinks } = stepper;
     this.stepper = stepper;
-    this.#effects = instances.map((instance) => this.#cacheOfInstance(instance));
+    this.#effects = instances.map((instance) => this.#cacheOfInstance(instance, isSilent));
     this.#links = ignoringLinks.map((link) => [
       link,
       this.#cache((partAt) => this.#idOf(droppedFrom(link, partAt)?.left ?? partAt(link.slot))),
@@ -131,11 +132,13 @@ export class RaisedModel {
     return results.getOrInsert(part, made instanceof Disabled ? made : this.#idOf(made));
   }
 
-  #cacheOfInstance(instance: Instance): Cache<readonly Cache<readonly Effect[]>[]> {
+  #cacheOfInstance(instance: Instance, isSilent: boolean): Cache<readonly Cache<readonly Effect[]>[]> {
     const byMessage = new Map<number, Cache<readonly Effect[]>>();
     const cacheOf = (message: unknown): Cache<readonly Effect[]> =>
       byMessage.getOrInsertComputed(this.#idOf(message), () =>
-        this.#cache((partAt) => areTraitorsSilent.during(true, () => effectsOf(instance, message, partAt))),
+        this.#cache((partAt) =>
+          areTraitorsSilent.during(isSilent, () => effectsOf(instance, message, partAt)),
+        ),
       );
     return this.#cache((partAt) => messagesFor(instance, partAt).map(cacheOf));
   }

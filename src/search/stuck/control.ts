@@ -1,5 +1,8 @@
 import { controlRange } from "../../engine/store/memory.ts";
 
+/** The marks of the stored states. Only its own short search may change the mark of a state that is `alone`. */
+export const MARK = { open: 0, reaches: 1, alone: 2 } as const;
+
 export const STUCK = controlRange(8, {
   /** 1 if the current sweep has marked a state. */
   hasMarked: 0,
@@ -15,4 +18,6 @@ export const STUCK = controlRange(8, {
   isForward: 5,
   /** 1 once the short searches have ended. */
   isOver: 6,
+  /** 1 if the spec has thrown an error beyond its limits, so that a limit still excuses some states. */
+  isExcused: 7,
 });

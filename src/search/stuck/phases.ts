@@ -14,7 +14,7 @@ import { rangeOf, takeLevel, takeRange } from "../bfs/levels.ts";
 import type { WorkerContext } from "../context.ts";
 import { untilStopped } from "../liveness/stopping.ts";
 import { PHASE, type PhaseId, type Phases } from "../phase.ts";
-import { STUCK } from "./control.ts";
+import { MARK, STUCK } from "./control.ts";
 import { Reaching } from "./reaching.ts";
 import { isAllMarked, ShortSearches } from "./short-searches.ts";
 
@@ -55,7 +55,7 @@ export function afterWholeSearch(context: WorkerContext): PhaseId {
   const { engine, options } = context;
   const isOpen = options.deadlock && engine.findings.violations().length === 0;
   if (!isOpen || context.isOnDisk || !needsStuckRule(engine.model)) return endExploration(context);
-  clearMarks(context);
+  engine.memory.marks.fill(MARK.open, 0, engine.space.table.roots.idCount);
   return engine.model.finals.length > 0 ? sweepBackwards(context) : afterSweeps(context);
 }
 
@@ -84,13 +84,11 @@ function afterSweeps(context: WorkerContext): PhaseId {
   const { engine, control } = context;
   const { model, memory, space } = engine;
   const [first, end] = rangeOf(memory, 0, space.table.roots.idCount);
-  const mayEnd = memory.marks.subarray(first, end).includes(1);
+  const mayEnd = memory.marks.subarray(first, end).includes(MARK.reaches);
   const mustEnd = model.finals.length > 0 && (mayEnd || !mayEndOnlyAfterFault(model));
   control[STUCK.isSwept] = 1;
   control[STUCK.needsOnlyStep] = mustEnd ? 0 : 1;
-  // Any stored step may have needed the vote of a Byzantine node.
-  if (hasTraitors(model.idSets)) clearMarks(context);
-  if (mustEnd ? !isAllMarked(engine) : hasHiddenFaults(model))
+  if (mustEnd ? hasTraitors(model.idSets) || !isAllMarked(engine) : hasHiddenFaults(model))
     return settleLevel(context, control[CONTROL.levelCount] - 1);
   control[STUCK.isDecided] = 1;
   return endExploration(context);
@@ -98,11 +96,5 @@ function afterSweeps(context: WorkerContext): PhaseId {
 
 function settleLevel({ engine }: WorkerContext, depth: number): PhaseId {
   takeLevel(engine, depth);
-  if (!hasTraitors(engine.model.idSets)) return PHASE.reach;
-  takeRange(engine.memory, 0, 0);
-  return PHASE.settle;
-}
-
-function clearMarks({ engine }: WorkerContext): void {
-  engine.memory.marks.fill(0, 0, engine.space.table.roots.idCount);
+  return PHASE.reach;
 }

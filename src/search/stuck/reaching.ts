@@ -4,7 +4,7 @@ import type { Check } from "../../engine/properties/check.ts";
 import type { Pass } from "../../engine/state-space.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
-import { STUCK } from "./control.ts";
+import { MARK, STUCK } from "./control.ts";
 
 export class Reaching implements Pass {
   readonly skipsStuttering = true;
@@ -19,7 +19,7 @@ export class Reaching implements Pass {
   }
 
   wants(state: number): boolean {
-    return this.#engine.memory.marks[state] === 0;
+    return this.#engine.memory.marks[state] === MARK.open;
   }
 
   onError(): void {}
@@ -40,16 +40,16 @@ export class Reaching implements Pass {
     const needsOnlyStep = control[STUCK.needsOnlyStep] === 1;
     space.lookUp();
     for (let k = 0; k < count; k++) {
-      const helps = needsOnlyStep ? space.isChange(k) : targets[k] >= 0 && marks[targets[k]] === 1;
+      const helps = needsOnlyStep ? space.isChange(k) : targets[k] >= 0 && marks[targets[k]] === MARK.reaches;
       if (helps && !space.isFault(k)) this.#mark(parents[parentOf[k]]);
     }
     for (let slot = 0; slot < parentCount; slot++)
-      if (marks[parents[slot]] === 0 && this.#isFinal(parents[slot])) this.#mark(parents[slot]);
+      if (marks[parents[slot]] === MARK.open && this.#isFinal(parents[slot])) this.#mark(parents[slot]);
   }
 
   #mark(state: number): void {
     const { marks, control } = this.#engine.memory;
-    marks[state] = 1;
+    marks[state] = MARK.reaches;
     if (control[STUCK.hasMarked] === 0) control[STUCK.hasMarked] = 1;
   }
 

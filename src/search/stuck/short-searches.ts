@@ -5,11 +5,12 @@
 import type { Engine } from "../../engine/engine.ts";
 import { Stepper } from "../../engine/step/stepper.ts";
 import { CONTROL, STATS, total } from "../../engine/store/memory.ts";
-import { FinalSearch } from "../../engine/stuck/final-search.ts";
+import { StuckRule } from "../../engine/stuck/stuck-rule.ts";
+import { hasTraitors } from "../../spec/byzantine.ts";
 import { hashOfState } from "../bfs/breadth-first.ts";
 import { rangeOf } from "../bfs/levels.ts";
 import { throwIfStopped } from "../liveness/stopping.ts";
-import { STUCK } from "./control.ts";
+import { MARK, STUCK } from "./control.ts";
 
 /** The work (see `FinalSearch.work`) for each direction: this much, and one unit for each stored state. */
 const WORK_MIN = 300_000;
@@ -21,26 +22,29 @@ interface StuckState {
 
 export class ShortSearches {
   readonly #engine: Engine;
-  readonly #search: FinalSearch;
+  readonly #rule: StuckRule;
   #workEnd = 0;
   #stuck: StuckState | null = null;
 
   constructor(engine: Engine) {
     this.#engine = engine;
-    this.#search = searchIn(engine);
+    this.#rule = ruleIn(engine);
+    if (hasTraitors(engine.model.idSets)) this.#unmarkSilent();
     this.#grantWork();
   }
 
   /** Marks the states of a level that reach a final state. Returns false if one is stuck, or if the work is used up. */
   settle(depth: number): boolean {
+    const { marks, control } = this.#engine.memory;
     for (const state of this.#unmarkedAt(depth)) {
-      if (this.#stuck?.depth === depth || this.#search.work > this.#workEnd) break;
+      if (this.#stuck?.depth === depth || this.#rule.work > this.#workEnd) break;
       throwIfStopped(this.#engine.memory);
-      const reach = this.#search.reachFrom(this.#engine.values.all(idsOf(this.#engine, state)));
-      if (reach === "reaches") this.#engine.memory.marks[state] = 1;
+      const reach = this.#rule.reachFrom(this.#engine.values.all(idsOf(this.#engine, state)));
+      if (reach === "reaches" || reach === "excused") marks[state] = MARK.reaches;
+      if (reach === "excused") control[STUCK.isExcused] = 1;
       if (reach === "stuck") this.#stuck = { state, depth };
     }
-    return this.#stuck?.depth !== depth && this.#search.work <= this.#workEnd;
+    return this.#stuck?.depth !== depth && this.#rule.work <= this.#workEnd;
   }
 
   /** Looks for the stuck state with the least depth, and records the result. */
@@ -60,8 +64,16 @@ export class ShortSearches {
     findings.noteDeadlock();
   }
 
+  /** The sweeps have taken every stored step, and any of them may need the vote of a Byzantine node. */
+  #unmarkSilent(): void {
+    const { memory, space, values } = this.#engine;
+    for (let state = 0; state < space.table.roots.idCount; state++)
+      if (space.table.has(state) && this.#rule.mayBeSilent(values.all(idsOf(this.#engine, state))))
+        memory.marks[state] = MARK.alone;
+  }
+
   #grantWork(): void {
-    this.#workEnd = this.#search.work + WORK_MIN + total(this.#engine.memory, STATS.distinct);
+    this.#workEnd = this.#rule.work + WORK_MIN + total(this.#engine.memory, STATS.distinct);
   }
 
   #unmarkedAt(depth: number): number[] {
@@ -69,15 +81,15 @@ export class ShortSearches {
     const [first, end] = rangeOf(memory, depth, space.table.roots.idCount);
     const found: { readonly state: number; readonly hash: number }[] = [];
     for (let state = first; state < end; state++) {
-      if (memory.marks[state] === 1 || !space.table.has(state)) continue;
+      if (memory.marks[state] === MARK.reaches || !space.table.has(state)) continue;
       found.push({ state, hash: hashOfState(parts, idsOf(this.#engine, state), 0) });
     }
     return found.sort((a, b) => a.hash - b.hash).map(({ state }) => state);
   }
 }
 
-function searchIn({ memory, values }: Engine): FinalSearch {
-  return new FinalSearch(
+function ruleIn({ memory, values }: Engine): StuckRule {
+  return new StuckRule(
     new Stepper(values.declared),
     memory.control[STUCK.needsOnlyStep] === 1 ? "step" : "final",
   );
@@ -92,13 +104,10 @@ function idsOf({ model, space }: Engine, state: number): Int32Array {
 /** Returns null if no state was found. Another worker may build the trace, so this repeats the short search. */
 export function whyFoundIsStuck(engine: Engine): string | null {
   const found = engine.memory.control[STUCK.found];
-  if (found === 0) return null;
-  const search = searchIn(engine);
-  search.reachFrom(engine.values.all(idsOf(engine, found - 1)));
-  return search.whyStuck;
+  return found === 0 ? null : ruleIn(engine).whyStuck(engine.values.all(idsOf(engine, found - 1)));
 }
 
 export function isAllMarked({ memory, space }: Engine): boolean {
   const marks = memory.marks.subarray(0, space.table.roots.idCount);
-  return marks.every((mark, state) => mark === 1 || !space.table.has(state));
+  return marks.every((mark, state) => mark === MARK.reaches || !space.table.has(state));
 }

@@ -1,13 +1,13 @@
 /**
- * Finds the states in which no node is down, for a spec that has its own actions for crashes and restarts. Only the spec
- * knows its variables, so this file follows the paths: a node is down from its crash until its next restart.
+ * Finds the states that a model reaches within its limits, and whether a node is down in them. If a spec has its own actions
+ * for crashes and restarts, only the path shows that: a node is down from its crash until its next restart.
  */
 import { isRestart } from "../../spec/faults/kinds.ts";
 import { isId } from "../../spec/values/ids.ts";
 import { isOwnCrash, kindOfOutcome } from "../evaluation/deadlock.ts";
 import type { RaisedModel, RaisedState, RaisedStep } from "./raised-model.ts";
 
-/** The search ends with the level in which it has this many states. In all others, a node may be down. */
+/** The search ends with the level in which it has this many states. */
 const STATES_MAX = 30_000;
 
 /** A crash that no restart has ended: its node, if its arguments name one, and the slots that it has changed. */
@@ -21,8 +21,14 @@ interface Visit {
   readonly outages: readonly Outage[];
 }
 
-/** Returns the keys of the states that some path within the limits reaches without an outage. */
-export function statesWithoutOutage(model: RaisedModel): Set<string> {
+export interface Reachable {
+  /** The keys of the states. */
+  readonly all: ReadonlySet<string>;
+  /** The keys of the states that some path reaches without an outage. */
+  readonly withoutOutage: ReadonlySet<string>;
+}
+
+export function reachableIn(model: RaisedModel): Reachable {
   const keysByOutages = new Map<number, Set<string>>();
   let count = 0;
   const isNew = ({ state: { key }, outages }: Visit): boolean => {
@@ -33,7 +39,10 @@ export function statesWithoutOutage(model: RaisedModel): Set<string> {
   let level: Visit[] = starts.map((state) => ({ state, outages: [] })).filter(isNew);
   for (; level.length > 0 && count < STATES_MAX; count += level.length)
     level = level.flatMap((visit) => visitsAfter(model, visit).filter(isNew).toArray());
-  return keysByOutages.get(0)!;
+  return {
+    all: keysByOutages.values().reduce((all, keys) => all.union(keys)),
+    withoutOutage: keysByOutages.get(0)!,
+  };
 }
 
 function visitsAfter(model: RaisedModel, visit: Visit): IteratorObject<Visit> {
