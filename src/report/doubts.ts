@@ -41,6 +41,15 @@ export function doubtsOf(run: RunInfo, result: SearchResult): Note[] {
   return [...ownDoubtsOf(run, result), ...doubts].filter((one) => !settled.includes(idOfNote(one)));
 }
 
+/** A smaller size that decides the question removes this doubt. */
+export const MAY_BE_STUCK: Note = {
+  kind: "not-checked",
+  name: "final-states",
+  message: "The model is too large to decide whether every state can still reach a final state",
+  remedy: "Add a smaller size to the spec's checks, or cover it in another check",
+  location: null,
+};
+
 function ownDoubtsOf(run: RunInfo, result: SearchResult): Note[] {
   const { isPass, foundNothing } = judgementOf(result);
   return [
@@ -50,6 +59,7 @@ function ownDoubtsOf(run: RunInfo, result: SearchResult): Note[] {
     ...(foundNothing && run.declared.notation === undefined ? uncheckedOf(run, result) : []),
     // A search that has found a failure needs no other sign that it has tested something.
     ...(isPass ? [...neverEnabledOf(run, result), ...vacuousOf(run, result), ...cutOffOf(run, result)] : []),
+    ...(isPass && result.mayBeStuck ? [MAY_BE_STUCK] : []),
   ];
 }
 

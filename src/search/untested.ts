@@ -7,6 +7,7 @@ import { supposing } from "../engine/evaluation/evaluate-spec.ts";
 import { overdueIn, typeOf } from "../engine/parts/client-calls.ts";
 import type { Check } from "../engine/properties/check.ts";
 import { type Parts, Stepper, type Successor } from "../engine/step/stepper.ts";
+import { FinalSearch } from "../engine/stuck/final-search.ts";
 import type { Monitor } from "../spec/linearizable/monitor.ts";
 import { note } from "../spec/notes.ts";
 import { isOnlyRead } from "../spec/source-facts.ts";
@@ -61,26 +62,43 @@ function noteLeftOpen(engine: Engine, { name, property }: Check): void {
   const { clientCalls } = engine.parts;
   const unreturned = clientCalls.unreturned(name);
   const sometimesReturns = (type: string): boolean => !unreturned.includes(type);
-  let types = clientCalls.openAtEnd(name).filter(sometimesReturns);
-  if (types.length > 0 && clientCalls.hasUncountedFault)
-    types = supposing(() => openWithoutFaults(new Stepper(engine.values.declared), name, types)) ?? [];
+  const atEnd = clientCalls.openAtEnd(name, "final").filter(sometimesReturns);
+  const atBound = clientCalls.openAtEnd(name, "bound").filter(sometimesReturns);
+  let types = atEnd;
+  if (atEnd.length > 0 ? clientCalls.hasUncountedFault : atBound.length > 0)
+    types =
+      supposing(() => openWithoutFaults(new Stepper(engine.values.declared), name, [...atEnd, ...atBound])) ??
+      [];
   if (types.length === 0) return;
   note(
     "left-open",
     name,
-    `An operation of type ${types.join(" or ")} is still open in a final state, although no fault has happened, so ${name} checks no result on that path. End the operation there with returns(), timesOut() or fails(), or declare the step that interrupts it as a fault`,
+    `An operation of type ${types.join(" or ")} stays open forever, although no fault has happened, so ${name} checks no result on that path. End the operation there with returns(), timesOut() or fails(), or declare the step that interrupts it as a fault`,
     property!.location,
   );
 }
 
-/** Looks for a behaviour without faults that ends with open operations of some of `types`, and returns those types. */
+/**
+ * Looks for a behaviour without faults that ends with open operations of some of `types`, and returns those types. If it
+ * ends at a limit, the operation must also stay open in a short search beyond that limit.
+ */
 function openWithoutFaults(stepper: Stepper, property: string, types: readonly string[]): string[] {
   const { firstSlot } = [...stepper.model.monitors].find(({ name }) => name === property)!;
+  const searches = new Map<unknown, FinalSearch>();
+  const staysOpen = (client: unknown, parts: Parts): boolean => {
+    const hasEnded = (later: Parts): boolean => !(later[firstSlot] as Monitor).open.has(client);
+    const search = searches.getOrInsertComputed(client, () => new FinalSearch(stepper, hasEnded));
+    return search.reachFrom(parts) === "stuck";
+  };
   for (const visit of visits(stepper, ({ fault }) => fault === null)) {
     if (visit === null) break;
-    const overdue = overdueIn(visit.parts[firstSlot] as Monitor).map(typeOf);
-    const open = types.filter((type) => overdue.includes(type));
-    if (open.length > 0 && stepper.deadlocks.standstillIn(visit.parts) === "final") return open;
+    const { parts } = visit;
+    const overdue = overdueIn(parts[firstSlot] as Monitor).filter(([, one]) => types.includes(typeOf(one)));
+    const end = overdue.length > 0 ? stepper.deadlocks.standstillIn(parts) : null;
+    const open = overdue.filter(
+      ([client]) => end === "final" || (end === "bound" && staysOpen(client, parts)),
+    );
+    if (open.length > 0) return [...new Set(open.map(([, operation]) => typeOf(operation)))].sort();
   }
   return [];
 }

@@ -17,6 +17,8 @@ const SECONDS_MAX = 120;
 export interface Audited {
   readonly audit: ShortAudit;
   readonly whyNever: SearchResult["whyNever"];
+  /** Set if it has seen all states, and none is stuck. A cluster cannot follow the paths from a state. */
+  readonly unstuck: Pick<SearchResult, "excused"> | null;
 }
 
 /** Returns how far the audit went, or the outcome with which it ends this attempt. */
@@ -32,22 +34,27 @@ export async function auditFirstStates(
     ...(signal && { signal }),
     ...(onObserved && { onObserved }),
   });
-  const { failure, states, isAtEnd, stopped, whyNever } = resultOfAttempt(outcome);
-  if (failure !== null || objectionOfAttempt(outcome) !== null || stopped?.by === "interrupt")
+  const { failure, states, isAtEnd, stopped, whyNever, violations, mayBeStuck, excused } =
+    resultOfAttempt(outcome);
+  const isStuck = violations.some(({ cannotEnd }) => cannotEnd);
+  if (failure !== null || objectionOfAttempt(outcome) !== null || stopped?.by === "interrupt" || isStuck)
     return { refusal: outcome };
-  return { audit: { states: states.distinct, isComplete: isAtEnd && states.queued === 0 }, whyNever };
+  const isComplete = isAtEnd && states.queued === 0;
+  const unstuck = isComplete && !mayBeStuck ? { ...(excused && { excused }) } : null;
+  return { audit: { states: states.distinct, isComplete }, whyNever, unstuck };
 }
 
 /**
  * The levels that dscheck 0.10.0 has stored do not say why an action was disabled. If the first states show that it spends
  * the budget of a fault that is off, the whole search would show that too. Other reasons may change with further states.
  */
-export function withAudit<Result extends Pick<SearchResult, "bounds" | "coverage" | "whyNever">>(
-  result: Result,
-  { audit, whyNever = {} }: Audited,
-): Result & Pick<SearchResult, "shortAudit"> {
+export function withAudit<
+  Result extends Pick<SearchResult, "bounds" | "coverage" | "whyNever" | "excused" | "mayBeStuck">,
+>(result: Result, { audit, whyNever = {}, unstuck }: Audited): Result & Pick<SearchResult, "shortAudit"> {
   const certain = Object.entries(whyNever).filter(
     ([name, why]) => namesFaultThatIsOff(why, result.bounds) && result.coverage.actions[name]?.enabled === 0,
   );
-  return { ...result, shortAudit: audit, whyNever: { ...Object.fromEntries(certain), ...result.whyNever } };
+  const { excused: _, mayBeStuck, ...others } = result;
+  const decided = mayBeStuck && unstuck !== null ? ({ ...others, ...unstuck } as Result) : result;
+  return { ...decided, shortAudit: audit, whyNever: { ...Object.fromEntries(certain), ...result.whyNever } };
 }

@@ -1,4 +1,5 @@
 /** The commit that the Spark driver stores for each level, and the conditions under which a search resumes from it. */
+
 import { isDeepStrictEqual } from "node:util";
 import { ENGINE, FORMATS } from "../base/formats.ts";
 import { differenceFrom, type SearchedSpec } from "../check/stored-searches/checkpoints/same-spec.ts";
@@ -84,7 +85,9 @@ export function obstacleTo(committed: Committed, now: PresentSearch): ResumeObst
   const evidence = evidenceFrom({ model: schema.model, tables: tablesOf(progressed, schema) }, about, now);
   const mayBeContinued = (committed.parquetLevels ?? 0) > 0;
   const mayHaveStuckStates = !about.words.includes("--no-deadlock") && mayHaveMetStuck(progressed, now);
-  const subjects = correctionsSince(about.engine, { ...evidence, mayBeContinued, mayHaveStuckStates });
+  const hasExcusedStates = progressed.stats[STATS.excused] > 0;
+  const known = { ...evidence, mayBeContinued, mayHaveStuckStates, hasExcusedStates };
+  const subjects = correctionsSince(about.engine, known);
   return subjects.length === 0
     ? null
     : ofOtherBuild(committed, `and may be affected by later corrections to: ${subjects.join("; ")}`);

@@ -2,12 +2,12 @@
 
 import { firstByKey } from "../../base/maps.ts";
 import { judgementOf } from "../../report/conclusion.ts";
-import { closes, doubtsOf, isAbsence } from "../../report/doubts.ts";
+import { closes, doubtsOf, isAbsence, MAY_BE_STUCK } from "../../report/doubts.ts";
 import { ACCEPTED, idOfNote, type Note } from "../../report/notes.ts";
 import type { SizeRow, SizeTable } from "../../report/sizes.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { labelOf, listedRow } from "./listed-row.ts";
-import { doubtsOfOmitted } from "./omitted.ts";
+import { coversDeadlocks, doubtsOfOmitted } from "./omitted.ts";
 import { type EndedRow, hasFinding, holds, isRequired, isSearched, type SearchedRow } from "./row.ts";
 
 /** Returns the row with the answer for the main size; undefined if an earlier row has failed. */
@@ -78,6 +78,7 @@ function isSettled(doubt: Note, rows: readonly SearchedRow[]): boolean {
   // Its remedy is a check with a number.
   if (doubt.kind === "any")
     return rows.some((row) => lacksIt(row) && Number.isFinite(row.run.parameters[doubt.name]));
+  if (idOfNote(doubt) === idOfNote(MAY_BE_STUCK)) return coversDeadlocks(rows);
   if (doubt.kind === "not-checked") return rows.some((row) => isRequired(row) && closes(row, doubt));
   return isAbsence(doubt) && rows.some((row) => closes(row, doubt));
 }

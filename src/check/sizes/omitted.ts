@@ -64,7 +64,9 @@ async function* coveringSizes(runner: RowRunner, row: SearchedRow): AsyncGenerat
   const size = row.standsFor ?? row;
   const sets = result.reduce?.sets?.stored;
   const actions = actionsOf(row);
-  const triesItself = row.standsFor === undefined && (sets ?? 0) <= ITSELF.setsMax;
+  // The ordinary search in memory would leave the same question open.
+  const wasTried = run.deadlockChecked && result.memory.diskBytes === undefined;
+  const triesItself = !wasTried && row.standsFor === undefined && (sets ?? 0) <= ITSELF.setsMax;
   if (triesItself) {
     const { resizings = [] } = (run.unlimitedRounds && (await runner.profileOf(size))) ?? {};
     const rounds = resizings.filter(({ role, value }) => role === "bound" && value === Infinity);
@@ -77,7 +79,7 @@ async function* coveringSizes(runner: RowRunner, row: SearchedRow): AsyncGenerat
     });
     if (hasFinding(itself) || (sawAll(itself) && runsAll(itself, actions))) yield itself as SearchedRow;
   }
-  const excludesItself = triesItself || row.standsFor !== undefined;
+  const excludesItself = triesItself || wasTried || row.standsFor !== undefined;
   yield* smallerSizes(runner, size, { role: "omitted", actions, ...(excludesItself && { excludesItself }) });
 }
 
@@ -112,8 +114,19 @@ export function doubtsOfOmitted(rows: readonly EndedRow[]): Note[] {
     .filter(sawAll)
     .flatMap((row) => {
       const { deadlocks, temporal } = omittedBy(row, rows);
-      return [...(deadlocks ? [deadlockDoubt()] : []), ...temporal.map((name) => temporalDoubt(row, name))];
+      return [
+        ...(deadlocks && !row.run.deadlockChecked ? [deadlockDoubt()] : []),
+        ...temporal.map((name) => temporalDoubt(row, name)),
+      ];
     });
+}
+
+/** Whether the deadlocks of every passing row are decided in some row. */
+export function coversDeadlocks(rows: readonly EndedRow[]): boolean {
+  return rows
+    .filter(isRequired)
+    .filter(sawAll)
+    .every((row) => !omittedBy(row, rows).deadlocks);
 }
 
 const UNCOVERED = "and the ordinary search has decided that in no smaller size in which every action runs";

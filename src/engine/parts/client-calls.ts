@@ -1,6 +1,6 @@
 /**
- * Finds the types of operation that the clients of `m.linearizable` call, but that never return, or stay open in a final
- * state. The property checks no result of those. Keeping the types in the monitor would multiply the states, so the
+ * Finds the types of operation that the clients of `m.linearizable` call, but that never return, or stay open in a state
+ * without a step. The property checks no result of those. Keeping the types in the monitor would multiply the states, so the
  * workers save notes.
  */
 import { isRecord } from "immutable";
@@ -16,6 +16,11 @@ import type { PartValues } from "./part-values.ts";
 /** Tags a note (see `saveNote`). The monitor's ordinal and the code points of a type follow. */
 const NOTE = NOTE_TAGS.clientCalls;
 
+/** A state without a step is final, or a bound excuses it. */
+type End = "final" | "bound";
+
+const OPEN_AT: Readonly<Record<End, number>> = { final: NOTE.openAtEnd, bound: NOTE.openAtBound };
+
 /** The fields that may hold the type of an operation. */
 const TYPE_FIELDS = ["type", "kind", "op"];
 
@@ -30,11 +35,9 @@ export function typeOf(operation: unknown): string {
   return type ?? (isRecord(operation) ? recordTypeOf(operation as never).name : typeof operation);
 }
 
-/** Returns the open operations that need not wait. */
-export function overdueIn(monitor: Monitor): unknown[] {
-  return [...inAnyOrder(monitor.open)]
-    .filter(([client]) => possibleResults(monitor, client).length > 0)
-    .map(([, operation]) => operation);
+/** Returns the open operations that need not wait, each after its client. */
+export function overdueIn(monitor: Monitor): (readonly [client: unknown, operation: unknown])[] {
+  return [...inAnyOrder(monitor.open)].filter(([client]) => possibleResults(monitor, client).length > 0);
 }
 
 export class ClientCalls {
@@ -57,15 +60,15 @@ export class ClientCalls {
     for (const operation of open.values()) this.#note(NOTE.open, variable, operation);
   }
 
-  /** Notes the open calls of a final state, unless a fault may have interrupted them, or they must wait. */
-  noteFinalState(ids: Int32Array): void {
+  /** Notes the open calls of a state without a step, unless a fault may have interrupted them, or they must wait. */
+  noteEnd(ids: Int32Array, end: End): void {
     if (this.#monitors.size === 0) return;
     const partOf = ({ ordinal, firstSlot }: StateVariable): unknown =>
       this.#parts.value(ordinal, ids[firstSlot]);
     if (this.#faultBudgets.some((budget) => partOf(budget) !== budget.initial([]))) return;
     for (const variable of this.#monitors.values())
-      for (const operation of overdueIn(partOf(variable) as Monitor))
-        this.#note(NOTE.openAtEnd, variable, operation);
+      for (const [, operation] of overdueIn(partOf(variable) as Monitor))
+        this.#note(OPEN_AT[end], variable, operation);
   }
 
   /** Notes a faulty step, unless it spends a fault budget. No state shows such a fault. `steps` has its (slot, code) pairs. */
@@ -90,9 +93,9 @@ export class ClientCalls {
     return this.#typesNoted(NOTE.open, property).filter((type) => !returned.includes(type));
   }
 
-  /** Returns the types of operation that `noteFinalState` has found. */
-  openAtEnd(property: string): string[] {
-    return this.#typesNoted(NOTE.openAtEnd, property);
+  /** Returns the types of operation that `noteEnd` has found. */
+  openAtEnd(property: string, end: End): string[] {
+    return this.#typesNoted(OPEN_AT[end], property);
   }
 
   /** Whether a result of `openAtEnd` may be due to a fault. */

@@ -235,7 +235,7 @@ export class Checks {
       if (typeof answer === "boolean") return answer;
       throw finalThrew(check.name, this.observe(check, {}, ids, ids).answer as Error);
     });
-    if (isFinal) this.#parts.clientCalls.noteFinalState(ids);
+    if (isFinal) this.#parts.clientCalls.noteEnd(ids, "final");
     return isFinal;
   }
 

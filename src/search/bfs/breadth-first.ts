@@ -125,10 +125,11 @@ export class BreadthFirstPass implements Pass {
 
   onStuck(_: number, ids: Int32Array, steps: StuckSteps, boundsHit: number): void {
     const { transitions, findings } = this.#engine;
-    const standstill = this.#deadlock ? transitions.standstillIn(ids, steps === "stuttering") : null;
+    const isAsked = this.#deadlock || this.#engine.model.monitors.size > 0;
     // The test of a final state also notes its open operations.
-    if (!this.#deadlock && this.#engine.model.monitors.size > 0)
-      transitions.standstillIn(ids, steps === "stuttering");
+    const found = isAsked ? transitions.standstillIn(ids, steps === "stuttering") : null;
+    if (found === "bound") this.#engine.parts.clientCalls.noteEnd(ids, found);
+    const standstill = this.#deadlock ? found : null;
     if (standstill === "bound") this.#excused++;
     if (standstill === "deadlock") this.#staged.push(() => findings.noteDeadlock());
     if (steps !== "none" || boundsHit === 0) return;

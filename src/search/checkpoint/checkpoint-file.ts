@@ -12,7 +12,7 @@ import { endianness } from "node:os";
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import { removeIfEmpty } from "../../base/files/store.ts";
-import { FORMATS } from "../../base/formats.ts";
+import { ENGINE, FORMATS } from "../../base/formats.ts";
 import type { FrontEndRemark } from "../../spec/model/front-end.ts";
 import { numberInName } from "../disk/state-files.ts";
 import { type Checkpoint, CheckpointError, type StoredSearch } from "./checkpoint.ts";
@@ -162,7 +162,8 @@ export function openCheckpoint(directory: string): Checkpoint {
     );
   const damage = damageIn(directory, manifest);
   if (damage !== null) throw damage;
-  return { search, fill: wordReader(join(directory, words.name)) };
+  const { engine = ENGINE } = (manifest.about ?? {}) as { readonly engine?: number };
+  return { search, engine, fill: wordReader(join(directory, words.name)) };
 }
 
 /** Returns the number of states in each complete level, without loading the checkpoint. */

@@ -155,6 +155,8 @@ export function* storedWords(
 
 export interface Checkpoint {
   readonly search: StoredSearch;
+  /** The ENGINE of the version that wrote it. */
+  readonly engine: number;
   /** Fills an array with the next words of the checkpoint's binary file. */
   readonly fill: (into: Int32Array) => void;
 }

@@ -37,7 +37,7 @@ export function resume(context: WorkerContext, schema: CheckpointSchema, stored:
     throw asCheckpointError(options.checkpoint!.directory, error as Error);
   }
   context.audit.checkArrangement();
-  findEarlierDeadlocks(context, checkpoint.search);
+  findEarlierDeadlocks(context, checkpoint);
   if (context.isOnDisk) {
     control[BFS.statesMax] = 0;
     context.enter(

@@ -13,7 +13,7 @@ import { throwIfStopped } from "../liveness/stopping.ts";
 import { MARK, STUCK } from "./control.ts";
 
 /** The work (see `FinalSearch.work`) for each direction: this much, and one unit for each stored state. */
-const WORK_MIN = 300_000;
+const WORK_MIN = 150_000;
 
 interface StuckState {
   readonly state: number;

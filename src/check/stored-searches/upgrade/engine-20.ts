@@ -25,6 +25,11 @@ export const OF_ENGINE_20: readonly Correction[] = [
       (module.text.includes("process") && names(module, OF_PROCESS)) ||
       (module.text.includes("crypto") && OF_CRYPTO.test(module.text)),
   },
+  {
+    // A checkpoint needs no restart, because search/checkpoint/earlier-deadlocks.ts judges its states again.
+    subject: "a deadlock behind a bound",
+    affects: ({ module, hasExcusedStates = false }) => hasExcusedStates && names(module, ["within"]),
+  },
   { subject: "the locale that navigator shows", affects: ({ module }) => names(module, ["navigator"]) },
   {
     subject: "the methods that combine native Sets",

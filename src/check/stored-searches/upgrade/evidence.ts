@@ -45,6 +45,8 @@ export interface Evidence {
   readonly keepsModel?: boolean;
   /** Set for a search on Spark that checks deadlocks, unless its counters show that it has accepted no stuck state. */
   readonly mayHaveStuckStates?: boolean;
+  /** Set for a search on Spark in which a limit has excused a stuck state. */
+  readonly hasExcusedStates?: boolean;
 }
 
 export interface Correction {
