@@ -3,15 +3,17 @@
  * complete search that has seen all evaluations. Runs in the serial section.
  */
 import type { Engine } from "../engine/engine.ts";
-import { supposing } from "../engine/evaluation/evaluate-spec.ts";
+import { ask, supposing } from "../engine/evaluation/evaluate-spec.ts";
+import { Recorder } from "../engine/evaluation/observe.ts";
 import { overdueIn, typeOf } from "../engine/parts/client-calls.ts";
 import type { Check } from "../engine/properties/check.ts";
-import { type Parts, Stepper, type Successor } from "../engine/step/stepper.ts";
+import { type Parts, readerOf, Stepper, type Successor } from "../engine/step/stepper.ts";
 import { FinalSearch } from "../engine/stuck/final-search.ts";
 import type { Monitor } from "../spec/linearizable/monitor.ts";
 import { note } from "../spec/notes.ts";
 import { isOnlyRead } from "../spec/source-facts.ts";
 import type { StateVariable } from "../spec/state/state-variable.ts";
+import { initialStates } from "./bfs/initial-states.ts";
 
 export function noteUntested(engine: Engine, check: Check): void {
   if (check.kind !== "invariant" || engine.model.frontEnd !== null) return;
@@ -101,6 +103,28 @@ function openWithoutFaults(stepper: Stepper, property: string, types: readonly s
     if (open.length > 0) return [...new Set(open.map(([, operation]) => typeOf(operation)))].sort();
   }
   return [];
+}
+
+/** Call this if no state is final. A test that asks which nodes are down may be meant only for more crashes. */
+export function noteNeverFinal(engine: Engine): void {
+  const { finals, building } = engine.model;
+  if (finals.length === 0) return;
+  const stepper = new Stepper(engine.values.declared);
+  const start = readerOf(engine.values.all(initialStates(engine)[0]));
+  const down = building.faults?.environment.down?.kind.name;
+  for (const of of finals) {
+    const recorder = new Recorder();
+    supposing(() => ask({ kind: "final", of }, {}, start, start, recorder));
+    const read = recorder.reads.map(({ slot }) => stepper.variableAt(slot));
+    // Without crashes, `isDown` reads no variable.
+    if (read.length === 0 || read.some((one) => (one.partOf ?? one).name === down)) continue;
+    note(
+      "never-final",
+      of.name,
+      `No reachable state is final, so the protocol may never finish. Repair the protocol or the test ${of.name}, or raise the bounds`,
+      of.location,
+    );
+  }
 }
 
 /** Notes the constraints that end every behaviour at its first step. */

@@ -71,10 +71,15 @@ export function hasTraitors(idSets: readonly IdSet[]): boolean {
 }
 
 /** Returns what a verdict assumes about quorums. `progress` names the temporal properties. @internal */
-export function assumedOfQuorums(idSets: readonly IdSet[], progress: readonly string[]): string[] {
+export function assumedOfQuorums(
+  idSets: readonly IdSet[],
+  progress: readonly string[],
+  checksDeadlocks: boolean,
+): string[] {
   if (!hasTraitors(idSets)) return [];
   return [
     "no step needs a byzantineQuorum() test to be false",
     ...(progress.length === 0 ? [] : [`faulty nodes always vote (for ${progress.join(", ")})`]),
+    ...(checksDeadlocks ? ["faulty nodes never vote, or always do (for the deadlock check)"] : []),
   ];
 }

@@ -1,5 +1,6 @@
 /** Searches in this thread that have their states on disk, and searches that another process goes on with. */
 
+import { ENGINE } from "../../src/base/formats.ts";
 import { Engine } from "../../src/engine/engine.ts";
 import type { SharedMemory } from "../../src/engine/store/memory.ts";
 import { Savepoint } from "../../src/engine/store/savepoint.ts";
@@ -37,7 +38,7 @@ function keptIn(model: Model, options: Options, memory: SharedMemory): () => Che
     into.set(words.subarray(at, at + into.length));
     at += into.length;
   };
-  return () => ({ search, fill });
+  return () => ({ search, fill, engine: ENGINE });
 }
 
 /**
@@ -49,12 +50,13 @@ export function resumed(
   options: Options,
   limit: Options,
   changed = (search: StoredSearch): StoredSearch => search,
+  engine = ENGINE,
 ): Explored {
   const first = reusedMemory(model, 1);
   explore(model, { ...options, ...limit, checkpoint: IN_MEMORY }, first);
   const { search, fill } = keptIn(model, options, first)();
   const checkpoint = { ...IN_MEMORY, resume: true };
-  const kept = (): Checkpoint => ({ search: changed(search), fill });
+  const kept = (): Checkpoint => ({ search: changed(search), fill, engine });
   return explore(model, { ...options, checkpoint }, reusedMemory(model, 2), null, kept);
 }
 
@@ -91,7 +93,7 @@ export function resumedOnDisk(
     { ...options, checkpoint: keeping(statesInMemory, true) },
     reusedMemory(model, 4, true),
     new MemoryStorage(storage),
-    () => ({ search: changed(search), fill }),
+    () => ({ search: changed(search), fill, engine: ENGINE }),
   );
 }
 

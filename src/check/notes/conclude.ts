@@ -40,6 +40,7 @@ const UNTESTED = [
   "constraint",
   "unreturned",
   "left-open",
+  "never-final",
 ];
 
 /** If there are several doubts, the first of these codes decides. */

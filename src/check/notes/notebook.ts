@@ -12,7 +12,7 @@ import { type Locator, sourcePlace } from "../load/source-map.ts";
 import { withoutPackagedPlace } from "./declared-notes.ts";
 
 /** These notes say that something never happens. With `--vary`, a search of a smaller model may have made them. */
-const KINDS_OF_WHOLE_MODEL = ["unwritten", "unreturned", "left-open", "constraint"];
+const KINDS_OF_WHOLE_MODEL = ["unwritten", "unreturned", "left-open", "never-final", "constraint"];
 
 export class Notebook {
   /** The directory of the spec. Stored locations are relative to it, so that a project can be moved. */

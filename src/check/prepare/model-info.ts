@@ -36,7 +36,7 @@ export function runInfo(
   const { statesMax, depthMax, secondsMax, memoryBytesMax, properties } = search;
   const unlimitedFaults = model.unlimitedBudgets.filter(({ fault }) => fault).map(({ name }) => name);
   const roundsBudget = unlimitedRoundsOf(model);
-  const ofQuorums = assumedOfQuorums(model.idSets, temporalNames(model, options));
+  const ofQuorums = assumedOfQuorums(model.idSets, temporalNames(model, options), search.deadlock);
   const notes = [...model.notes, ...(search.deadlock ? notesOfQuorums(model.idSets) : [])];
   const assumed = [
     ...(roundsBudget !== null && search.plan.method === "reduce" ? [LARGE_ROUNDS] : []),

@@ -75,6 +75,7 @@ function isSettled(doubt: Note, rows: readonly SearchedRow[]): boolean {
   const lacksIt = (row: SearchedRow): boolean =>
     isRequired(row) && holds(row) && !doubtsOfRow(row).some((one) => idOfNote(one) === idOfNote(doubt));
   if (doubt.kind === "unused" || doubt.kind === "unwritten") return rows.some(lacksIt);
+  if (doubt.kind === "never-final") return rows.some((row) => row.run.deadlockChecked && lacksIt(row));
   // Its remedy is a check with a number.
   if (doubt.kind === "any")
     return rows.some((row) => lacksIt(row) && Number.isFinite(row.run.parameters[doubt.name]));

@@ -20,12 +20,6 @@ export function needsStuckRule(model: Model): boolean {
   return model.frontEnd === null && (model.finals.length > 0 || hasHiddenFaults(model));
 }
 
-/** Whether the final states may be meant only for the time after a fault, as in "all nodes are down". */
-export function mayEndOnlyAfterFault({ building, actions, variables }: Model): boolean {
-  const isFault = ({ fault }: { readonly fault: unknown }): boolean => Boolean(fault);
-  return building.faults !== null || actions.some(isFault) || variables.some(isFault);
-}
-
 export class StuckRule {
   readonly #usual: FinalSearch;
   /** Null if the spec has no Byzantine nodes. */
@@ -61,8 +55,7 @@ export function whyStuck(stepper: Stepper, parts: Parts): string | null {
   if (!needsStuckRule(model)) return null;
   const toFinal = new FinalSearch(stepper, "final");
   const mayEnd = (start: Parts): boolean => toFinal.reachFrom(start) === "reaches";
-  const mustEnd =
-    model.finals.length > 0 && (!mayEndOnlyAfterFault(model) || stepper.initialStates().some(mayEnd));
+  const mustEnd = model.finals.length > 0 && stepper.initialStates().some(mayEnd);
   const rule = new StuckRule(stepper, mustEnd ? "final" : "step");
   return rule.reachFrom(parts) === "stuck" ? rule.whyStuck(parts) : null;
 }

@@ -1,8 +1,5 @@
 import { controlRange } from "../../engine/store/memory.ts";
 
-/** The marks of the stored states. Only its own short search may change the mark of a state that is `alone`. */
-export const MARK = { open: 0, reaches: 1, alone: 2 } as const;
-
 export const STUCK = controlRange(8, {
   /** 1 if the current sweep has marked a state. */
   hasMarked: 0,

@@ -7,15 +7,16 @@
  * `reach` runs again before each level is settled. So a short search is needed only where no ordinary step helps.
  */
 import { CONTROL } from "../../engine/store/memory.ts";
-import { hasHiddenFaults, mayEndOnlyAfterFault, needsStuckRule } from "../../engine/stuck/stuck-rule.ts";
+import { hasHiddenFaults, needsStuckRule } from "../../engine/stuck/stuck-rule.ts";
 import { hasTraitors } from "../../spec/byzantine.ts";
 import { endExploration } from "../audit/phases.ts";
 import { rangeOf, takeLevel, takeRange } from "../bfs/levels.ts";
 import type { WorkerContext } from "../context.ts";
 import { untilStopped } from "../liveness/stopping.ts";
 import { PHASE, type PhaseId, type Phases } from "../phase.ts";
-import { MARK, STUCK } from "./control.ts";
-import { Reaching } from "./reaching.ts";
+import { noteNeverFinal } from "../untested.ts";
+import { STUCK } from "./control.ts";
+import { MARK, Reaching } from "./reaching.ts";
 import { isAllMarked, ShortSearches } from "./short-searches.ts";
 
 export function stuckPhases(context: WorkerContext): Phases {
@@ -84,8 +85,8 @@ function afterSweeps(context: WorkerContext): PhaseId {
   const { engine, control } = context;
   const { model, memory, space } = engine;
   const [first, end] = rangeOf(memory, 0, space.table.roots.idCount);
-  const mayEnd = memory.marks.subarray(first, end).includes(MARK.reaches);
-  const mustEnd = model.finals.length > 0 && (mayEnd || !mayEndOnlyAfterFault(model));
+  const mustEnd = memory.marks.subarray(first, end).includes(MARK.reaches);
+  if (!memory.marks.subarray(0, space.table.roots.idCount).includes(MARK.reaches)) noteNeverFinal(engine);
   control[STUCK.isSwept] = 1;
   control[STUCK.needsOnlyStep] = mustEnd ? 0 : 1;
   if (mustEnd ? hasTraitors(model.idSets) || !isAllMarked(engine) : hasHiddenFaults(model))

@@ -4,7 +4,10 @@ import type { Check } from "../../engine/properties/check.ts";
 import type { Pass } from "../../engine/state-space.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
-import { MARK, STUCK } from "./control.ts";
+import { STUCK } from "./control.ts";
+
+/** The marks of the stored states. Only its own short search may change the mark of a state that is `alone`. */
+export const MARK = { open: 0, reaches: 1, alone: 2 } as const;
 
 export class Reaching implements Pass {
   readonly skipsStuttering = true;

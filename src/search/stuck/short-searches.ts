@@ -10,7 +10,8 @@ import { hasTraitors } from "../../spec/byzantine.ts";
 import { hashOfState } from "../bfs/breadth-first.ts";
 import { rangeOf } from "../bfs/levels.ts";
 import { throwIfStopped } from "../liveness/stopping.ts";
-import { MARK, STUCK } from "./control.ts";
+import { STUCK } from "./control.ts";
+import { MARK } from "./reaching.ts";
 
 /** The work (see `FinalSearch.work`) for each direction: this much, and one unit for each stored state. */
 const WORK_MIN = 150_000;

@@ -450,7 +450,10 @@ export class Model extends PropertyMethods {
     this.constraints.push({ name, test, location: callSite() });
   }
 
-  /** Declares final states. A state that no step of the protocol changes is a deadlock, unless it satisfies `test`. */
+  /**
+   * Declares the states in which the protocol has no work left. They may have steps, such as heartbeats. Any other state
+   * is a deadlock if the protocol has no step there, or if it cannot reach a final state without a further fault.
+   */
   final(name: string, test: (state: StateView) => boolean): void {
     expectDeclaring(this, `the final states ${name}`);
     checkDeclaration({ method: "final", name, run: test });

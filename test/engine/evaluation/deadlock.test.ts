@@ -44,7 +44,8 @@ function found(declare: Declare) {
   const { states } = exploreGraph(modelOf(declare), options)!;
   expect(states.find(({ deadlock }) => deadlock)?.depth).toBe(steps);
   if (steps !== undefined) return { steps, why: reduced.violations[0].message };
-  expect(states.filter(({ cut }) => cut)).toHaveLength(plain.excused);
+  if (modelOf(declare).finals.length === 0)
+    expect(states.filter(({ cut }) => cut)).toHaveLength(plain.excused);
   return { excused: reduced.excused };
 }
 
@@ -200,6 +201,17 @@ describe("a limit excuses a stuck state, which is counted, if it blocks", () => 
   });
 });
 
+test.each(["before", "after"])("a bound that is tested %s a false guard excuses nothing", (order) => {
+  const declare: Declare = (m) => {
+    const [count, most] = [m.cell<number>("count", 0), m.bound("most", 1)];
+    m.action("Count", (s) => {
+      const tests = [() => s.within(most, s.get(count) + 1), () => s.get(count) === 0];
+      return (order === "before" ? tests : tests.reverse()).every((one) => one()) && s.set(count, 1);
+    });
+  };
+  expect(found(declare)).toMatchObject({ steps: 1 });
+});
+
 describe("a protocol that waits for the end of an outage", () => {
   test("is not stuck during a pause", () => {
     expect(found((m) => m.faults(oneJob(m), { pause: 1 }))).toEqual({ excused: 0 });
@@ -209,8 +221,8 @@ describe("a protocol that waits for the end of an outage", () => {
     expect(found((m) => m.faults(oneJob(m), { crash: 1, restart: 1 }))).toEqual({ excused: 0 });
   });
 
-  test("is excused if the restarts are used up", () => {
-    expect(found((m) => m.faults(oneJob(m), { crash: 2, restart: 1 }))).toEqual({ excused: 1 });
+  test("is not stuck if only the budget of restarts is used up", () => {
+    expect(found((m) => m.faults(oneJob(m), { crash: 2, restart: 1 }))).toEqual({ excused: 0 });
   });
 
   test("is in a deadlock if no node ever restarts", () => {

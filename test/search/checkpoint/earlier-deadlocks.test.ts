@@ -13,7 +13,8 @@ function stopping(doesRetryMatter: boolean): Model {
     m.action("Count", (s) => !s.get(isStopped) && s.get(count) < 12 && s.update(count, (n) => n + 1));
     m.action("Stop", (s) => [2, 3].includes(s.get(count)) && s.set(isStopped, true));
     m.action("Retry", (s) => s.spend(retries).set(isStopped, !doesRetryMatter && s.get(isStopped)));
-    m.final("Done", (s) => s.get(count) === 12);
+    // Without a final state, the report keeps its count of excused states.
+    m.action("Wrap", (s) => s.get(count) === 12 && s.set(count, 11));
   });
 }
 
@@ -36,4 +37,19 @@ describe.each<[string, (model: Model) => Explored]>([
   test("counts the states that a bound excuses", () => {
     expect(resume(stopping(true))).toMatchObject({ violations: [], distinct: 15, excused: 2 });
   });
+});
+
+test("a state that a bound before a false guard has excused in 1.0.0 is a deadlock", () => {
+  const model = modelOf((m) => {
+    const [count, most] = [m.cell<number>("count", 0), m.bound("most", 12)];
+    m.action(
+      "Count",
+      (s) => s.get(count) >= 0 && s.within(most, s.get(count) + 1) && s.update(count, (n) => n + 1),
+    );
+    m.action("Stop", (s) => s.get(count) === 2 && s.set(count, -1));
+    m.action("Retry", (s) => s.within(most, 13) && s.get(count) === 12 && s.set(count, 0));
+  });
+  const excusing = (search: StoredSearch) => ({ ...search, counted: { ...search.counted, excused: 1 } });
+  expect(resumed(model, {}, FORMER, excusing, 19).violations).toEqual(explore(model).violations);
+  expect(explore(model).violations).toMatchObject([{ kind: "deadlock", trace: { length: 4 } }]);
 });

@@ -127,9 +127,24 @@ describe("a type of operation that never returns", () => {
     expect(notesMade()).toEqual(["unreturned:L"]);
   });
 
-  test("does not count if a budget disables its call, or if another call of the type returns", () => {
+  test("does not count if a budget disables its call", () => {
     expect(verdictOf(forgetting(WRITE, READ, 0))).toBe("holds");
+    expect(notesMade()).toEqual([]);
+  });
+
+  test("is left open if another call of the type returns", () => {
     expect(verdictOf(forgetting(WRITE, { ...WRITE, value: 2 }, 1))).toBe("holds");
+    expect(notesMade()).toEqual(["left-open:L"]);
+  });
+
+  test("is not left open if only a budget blocks its end", () => {
+    const model = (m: Model): void => {
+      const ops = m.linearizable("L", { initial: 0, apply: (n, _: unknown) => [n, "ok"] });
+      const [isOpen, answers] = [m.cell<boolean>("isOpen", false), m.budget("answers", 1)];
+      m.action("Call", (s) => !s.get(isOpen) && ops.call(s, "a", READ).set(isOpen, true));
+      m.action("End", (s) => s.get(isOpen) && ops.returns(s, "a", "ok").set(isOpen, false).spend(answers));
+    };
+    expect(verdictOf(model)).toBe("holds");
     expect(notesMade()).toEqual([]);
   });
 });
