@@ -92,6 +92,8 @@ export class WorkerContext {
   readonly savepoint: Savepoint | null;
   /** Null if all states stay in memory. */
   readonly disk: { states: DiskStates; search: DiskSearch; marks: DiskMarks } | null = null;
+  /** See WorkerSetup. */
+  readonly guided: ReadonlySet<number> | null;
   readonly phases: Phases = {};
   /** The violations that this worker has reported. It looks for their causes after the search. */
   readonly failed: { readonly place: number; readonly path: FailedTrace }[] = [];
@@ -105,6 +107,7 @@ export class WorkerContext {
     this.control = memory.control;
     this.options = options;
     this.reporter = reporter;
+    this.guided = setup.guided ?? null;
     this.stats = statsOf(memory, worker);
     this.resultData = new ResultData(engine, options);
     this.viewFilter = view && viewFilter(engine, view, options.audit !== false);

@@ -1,7 +1,10 @@
 /** Follows the steps of a trace in a system. A step may match loosely: by its action and its ids. */
 
 import { firstByKey } from "../base/maps.ts";
+import { Stepper } from "../engine/step/stepper.ts";
 import type { AttemptedStep, Violation } from "../engine/step/trace.ts";
+import { whyStuck } from "../engine/stuck/stuck-rule.ts";
+import { DEADLOCK } from "../search/finding-names.ts";
 import type { Ids } from "./model-steps.ts";
 import type { ModelSystem } from "./model-system.ts";
 import type { ActionInstance, WalkTrace } from "./system.ts";
@@ -26,8 +29,12 @@ export function pathsAlong(system: ModelSystem, { trace, failedStep }: Violation
 
 /** Returns null if the steps lead to no failure. */
 export function failingPathAlong(system: ModelSystem, violation: Violation): WalkTrace<Ids> | null {
+  const { values } = system.engine;
+  const isStuck = (ids: Ids): boolean =>
+    violation.cannotEnd === true && whyStuck(new Stepper(values.declared), values.all(ids)) !== null;
   for (const path of pathsAlong(system, violation)) {
-    const failure = path.failure ?? system.checkEnd(endOf(system, path));
+    const end = endOf(system, path);
+    const failure = path.failure ?? system.checkEnd(end) ?? (isStuck(end) ? DEADLOCK : null);
     if (failure !== null) return { ...path, failure };
   }
   return null;

@@ -285,6 +285,7 @@ function assembled(
           trace,
           ...(found?.stack && { stack: stackInSource(found.stack, loaded.bundle) }),
           ...(found?.failedStep && { failedStep: found.failedStep }),
+          ...(found?.cannotEnd && { cannotEnd: true }),
           ...(found?.explanation && { explanation: found.explanation }),
           ...(found?.falseConjunct && { falseConjunct: subformulaInSource(found.falseConjunct) }),
         };

@@ -49,13 +49,16 @@ export class StuckRule {
   }
 }
 
-/** Returns why the last state of a replay is a deadlock by these rules; null if it is not known to be one. */
-export function whyStuck(stepper: Stepper, parts: Parts): string | null {
-  const { model } = stepper;
-  if (!needsStuckRule(model)) return null;
+/** Returns what each state must reach. A complete search knows that without a short search. */
+export function goalOf(stepper: Stepper): "final" | "step" {
   const toFinal = new FinalSearch(stepper, "final");
   const mayEnd = (start: Parts): boolean => toFinal.reachFrom(start) === "reaches";
-  const mustEnd = model.finals.length > 0 && stepper.initialStates().some(mayEnd);
-  const rule = new StuckRule(stepper, mustEnd ? "final" : "step");
+  return stepper.model.finals.length > 0 && stepper.initialStates().some(mayEnd) ? "final" : "step";
+}
+
+/** Returns why the last state of a replay is a deadlock by these rules; null if it is not known to be one. */
+export function whyStuck(stepper: Stepper, parts: Parts): string | null {
+  if (!needsStuckRule(stepper.model)) return null;
+  const rule = new StuckRule(stepper, goalOf(stepper));
   return rule.reachFrom(parts) === "stuck" ? rule.whyStuck(parts) : null;
 }

@@ -16,6 +16,7 @@ import { checkIfDue, stopExploration } from "../liveness/partial-checks.ts";
 import { hasTrait, sampleOf } from "../methods/search-kind.ts";
 import type { SearchOptions } from "../options.ts";
 import { PHASE, type PhaseId, type Phases } from "../phase.ts";
+import { judgeGuideEnd } from "../stuck/guide-end.ts";
 import { afterWholeSearch } from "../stuck/phases.ts";
 import { insertGrowing, SLOTS_FIRST } from "../table-growth.ts";
 import { BreadthFirstPass } from "./breadth-first.ts";
@@ -25,8 +26,8 @@ import { takeRange } from "./levels.ts";
 import { Roles } from "./roles.ts";
 import { finerPlans, STORED_MAX } from "./slow-collections.ts";
 
-export function bfsPhases(context: WorkerContext, { worker, onSteps, guided = null }: WorkerSetup): Phases {
-  const { engine, control, options, disk } = context;
+export function bfsPhases(context: WorkerContext, { worker, onSteps }: WorkerSetup): Phases {
+  const { engine, control, options, disk, guided } = context;
   const roles = workerCountOf(engine.memory) === 1 ? null : new Roles(engine, context.barrier, worker);
   const breadthFirst = new BreadthFirstPass(engine, {
     deadlock: options.deadlock,
@@ -237,6 +238,7 @@ export function mustEndLevels({ engine, control, options, resultData }: WorkerCo
 
 /** Chooses the phase after the last level: temporal properties if the state graph is complete, otherwise the audit. */
 export function endLevels(context: WorkerContext): PhaseId {
+  judgeGuideEnd(context);
   const isOpen = context.options.keepGoing || context.engine.findings.violations().length === 0;
   const isComplete = !context.mustStop && !context.resultData.isSampled;
   if (!isOpen || !isComplete) return stopExploration(context);

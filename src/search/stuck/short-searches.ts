@@ -50,19 +50,12 @@ export class ShortSearches {
 
   /** Looks for the stuck state with the least depth, and records the result. */
   conclude(): void {
-    const { memory, findings } = this.#engine;
-    const { control } = memory;
+    const { control } = this.#engine.memory;
     const end = this.#stuck?.depth ?? control[CONTROL.levelCount];
     this.#grantWork();
     for (let depth = 0; depth < end && this.settle(depth);) depth++;
-    if (this.#stuck === null) {
-      control[STUCK.isDecided] = isAllMarked(this.#engine) ? 1 : 0;
-      return;
-    }
-    control[STUCK.found] = 1 + this.#stuck.state;
-    // A finding takes its depth from this word.
-    control[CONTROL.depth] = this.#stuck.depth;
-    findings.noteDeadlock();
+    if (this.#stuck !== null) noteStuck(this.#engine, this.#stuck);
+    else control[STUCK.isDecided] = isAllMarked(this.#engine) ? 1 : 0;
   }
 
   /** The sweeps have taken every stored step, and any of them may need the vote of a Byzantine node. */
@@ -87,6 +80,13 @@ export class ShortSearches {
     }
     return found.sort((a, b) => a.hash - b.hash).map(({ state }) => state);
   }
+}
+
+export function noteStuck({ memory: { control }, findings }: Engine, { state, depth }: StuckState): void {
+  control[STUCK.found] = 1 + state;
+  // A finding takes its depth from this word.
+  control[CONTROL.depth] = depth;
+  findings.noteDeadlock();
 }
 
 function ruleIn({ memory, values }: Engine): StuckRule {

@@ -5,6 +5,7 @@ import { messagesFor } from "../../engine/evaluation/instances.ts";
 import { argumentsOf } from "../../engine/step/step-text.ts";
 import { type Parts, readerOf, Stepper, type Successor } from "../../engine/step/stepper.ts";
 import type { TraceStep, Violation } from "../../engine/step/trace.ts";
+import { whyStuck } from "../../engine/stuck/stuck-rule.ts";
 import type { SizedModel } from "../../search/bounds/declare.ts";
 import { limitsOf } from "../../search/bounds/sizes.ts";
 import type { Model } from "../../spec/model/model.ts";
@@ -92,8 +93,8 @@ function successorsLike(stepper: Stepper, states: readonly Parts[], step: TraceS
 }
 
 /** Returns whether a state is the deadlock of the violation, or lets its action throw. */
-function endsIn(stepper: Stepper, parts: Parts, { kind, property }: Violation): boolean {
-  if (kind === "deadlock") return stepper.isDeadlock(parts);
+function endsIn(stepper: Stepper, parts: Parts, { kind, property, cannotEnd }: Violation): boolean {
+  if (kind === "deadlock") return cannotEnd ? whyStuck(stepper, parts) !== null : stepper.isDeadlock(parts);
   if (kind !== "assertion" && kind !== "action-error") return false;
   return stepper.expand(parts).errors.some(({ action }) => action === property);
 }

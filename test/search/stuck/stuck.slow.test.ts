@@ -24,6 +24,7 @@ export default defineSpec({
 });
 `;
 scratch.write("job.ts", jobText({}));
+scratch.write("unsaved.ts", jobText({ bits: "2" }));
 scratch.write("saved.ts", jobText({ isSaved: true }));
 scratch.write("large.ts", jobText({ bits: "p.bits" }));
 scratch.write("fixed-size.ts", jobText({ bits: "16" }));
@@ -53,8 +54,11 @@ test.each(["scenario=job.yaml", "json=job.json", "itf=job.itf.json"])(
   },
 );
 
-test("diff confirms a repair", () => {
-  expect(run("diff job.ts saved.ts")).toMatchObject({ code: 0, stdout: expect.stringContaining("REPAIRED") });
+test("the printed command confirms a repair, and refutes a copy without one", () => {
+  const [, key] = /job-repaired\.ts --repeat (\S+)/.exec(run("job.ts").stdout)!;
+  const repaired = run(`diff job.ts saved.ts --repeat ${key}`);
+  expect(repaired).toMatchObject({ code: 0, stdout: expect.stringContaining("REPAIRED") });
+  expect(run(`diff job.ts unsaved.ts --repeat ${key}`).code).toBe(1);
 });
 
 test("a smaller size decides if the short search is too large", { tags: "costly" }, () => {

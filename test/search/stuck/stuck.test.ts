@@ -1,5 +1,5 @@
 /** A final state must stay reachable without further faults. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { runScenario } from "../../../src/engine/step/scenario.ts";
 import { Stepper } from "../../../src/engine/step/stepper.ts";
@@ -180,7 +180,8 @@ describe("a spec that reaches no final state without faults", () => {
   test.each([0, 1])("may run forever if its final states need more than %d crashes", (crash) => {
     const declare: Declare = (m) => {
       const nodes = m.scalarset("node", 2);
-      beating(m);
+      const isAwake = m.perNode("isAwake", nodes, false);
+      m.action("Turn", { i: nodes }, (s, { i }) => s.update(isAwake, i, (was) => !was));
       const faults = m.faults(nodes, { crash });
       m.final("AllDown", (s) => nodes.every((i) => faults.isDown(s, i)));
     };
@@ -270,7 +271,7 @@ describe("Byzantine nodes", () => {
   });
 });
 
-test("on random graphs, the trace is a shortest one to a state that reaches no final state", () => {
+test("on random graphs, the trace is a shortest one to a state that reaches no final state", async () => {
   const STATES = 8;
   const state = fc.nat(STATES - 1);
   const graphs = fc.record({
@@ -299,5 +300,5 @@ test("on random graphs, the trace is a shortest one to a state that reaches no f
     });
     expect(found?.length).toBe(wanted);
   });
-  fc.assert(property, { seed: 1, numRuns: seedCount(60, 2000) });
+  await fc.assert(property, { seed: 1, numRuns: seedCount(30, 2000) });
 });

@@ -206,7 +206,7 @@ function FairTable({ ui, ending }: { readonly ui: UiState; readonly ending: Lass
 function withoutReads(kind: string): string {
   if (kind === "deadlock")
     return notation() === undefined
-      ? "No step of the protocol changes the last state, and it is not declared final."
+      ? "The protocol is stuck in the last state, which is not declared final."
       : "No action is enabled in the last state.";
   if (kind === "assertion" || kind === "action-error") return "The action failed in the last state.";
   return "No state variable was read.";
