@@ -14,6 +14,7 @@ import { exitOnInterrupt } from "../base/os/interrupt.ts";
 import { keepThreadPoolAwake } from "../base/os/thread-pool.ts";
 import type { CommandArguments } from "../check/command-line/arguments.ts";
 import { jsonText, print, warn } from "../check/command-line/terminal.ts";
+import { unwritten } from "../check/command-line/unwritten.ts";
 import type { Command } from "../check/options/option-table.ts";
 import { cacheBytecode, saveBytecode } from "../search/threads/bytecode.ts";
 
@@ -45,8 +46,11 @@ export async function runAndReturn(words: readonly string[]): Promise<number> {
   return await exitCodeOf(words);
 }
 
-function exitCodeOf(words: readonly string[]): Promise<number> {
-  return run(words).catch((error: unknown) => reportError(error, words));
+async function exitCodeOf(words: readonly string[]): Promise<number> {
+  const code = await run(words).catch((error: unknown) => reportError(error, words));
+  const errors = unwritten.splice(0);
+  for (const { message } of errors) warn(message);
+  return errors.at(0)?.code ?? code;
 }
 
 async function run(words: readonly string[]): Promise<number> {

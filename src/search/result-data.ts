@@ -46,7 +46,8 @@ type CopiedFields = Required<
   Pick<
     SearchResult,
     "assumed" | "census" | "ignoreLearned" | "inOrder" | "isDepthFirst" | "obstacles" | "specWarnings"
-  >;
+  > &
+  Pick<SearchResult, "unwritten">;
 
 /** The data that the serial section sends to the main thread. */
 export interface SearchData extends StateCounts, CopiedFields {

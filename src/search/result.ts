@@ -248,6 +248,8 @@ export interface SearchResult {
   };
   /** The TLA+ construct that required the ordered search (one worker, no cache, TLC's order); absent if none. */
   readonly inOrder?: string;
+  /** The errors that have cut the file of `tlc -dump` short. */
+  readonly unwritten?: readonly string[];
   /** Set after a depth-first search. Traces, `depth` and `levels` then follow its paths, which need not be shortest. */
   readonly isDepthFirst?: true;
   /** Why the SYMMETRY of a spec in TLA+ was not applied; left out if it was. */

@@ -81,6 +81,7 @@ export function resultOf(
     ...(outcomes?.obstacles && { obstacles: outcomes.obstacles }),
     ...(stop !== STOP.none && control[REDUCE.relay] !== 0 && { isAllToAll: true }),
     ...(outcomes?.inOrder && { inOrder: outcomes.inOrder }),
+    ...(outcomes?.unwritten?.length ? { unwritten: outcomes.unwritten } : {}),
     ...(wasDepthFirst && generated > 0 && { isDepthFirst: true }),
     seconds,
     memory: {

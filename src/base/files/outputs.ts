@@ -2,36 +2,36 @@
  * The files that a user asks for, such as reports and scenarios. These rules hold for all commands:
  *
  * - An input of the command is never replaced or removed.
- * - A report replaces only an empty file, or an earlier report.
- * - A source file, such as a scenario or a test, may also replace one of its kind that dscheck wrote, if it is unedited.
- * - Only a report is ever removed.
+ * - Any other file is replaced only if it is empty, or if its checksum proves that dscheck wrote it and nobody edited it.
+ * - A source file, such as a scenario or a test, is replaced only by one of its kind, and is never removed.
  *
  * Another process can still change a file between the check and the write.
  */
 import { appendFileSync, existsSync, mkdirSync, statSync, writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { type CommentMark, checksumOf, isReport, withChecksum } from "./authorship.ts";
+import { Checksum, provenSyntax, type Syntax, withChecksum } from "./authorship.ts";
 import { removeFile, replaceFile } from "./portable.ts";
-import { targetOf, writeWhole } from "./whole-file.ts";
+import { replaceEnding, targetOf, writeWhole } from "./whole-file.ts";
 
 export interface Output {
   readonly file: string;
-  /** Set for a source file, which gets a checksum in a comment. */
-  readonly commentMark?: CommentMark | undefined;
+  /** How the checksum is written. Default: "blanks". */
+  readonly syntax?: Syntax | undefined;
   /** The paths of the files that the command reads. */
   readonly inputs?: readonly string[] | undefined;
+  /** Set if the file is in a folder of dscheck, where it needs no proof. */
+  readonly isOwn?: boolean;
 }
 
+const SOURCE_SYNTAXES: readonly Syntax[] = ["yaml", "typescript", "tla"];
+
 /** Returns null if the output may be written. Otherwise describes the file that it would overwrite. */
-export function obstacleTo({ file, commentMark, inputs = [] }: Output): string | null {
+export function obstacleTo({ file, syntax, inputs = [], isOwn = false }: Output): string | null {
   if (isInput(file, inputs)) return "an input file";
-  if (!hasContent(file)) return null;
-  const checksum = commentMark === undefined ? "none" : checksumOf(file, commentMark);
-  if (checksum === "edited") return "a file that was edited after dscheck wrote it";
-  if (checksum === "same" || isReport(file)) return null;
-  return commentMark === undefined
-    ? "a file that is not a report of dscheck"
-    : "a file without a checksum of dscheck";
+  if (isOwn || !hasContent(file)) return null;
+  const found = provenSyntax(file);
+  if (found === null) return "a file that is yours, was edited, or is from an older dscheck";
+  return found !== syntax && SOURCE_SYNTAXES.includes(found) ? "a scenario, a test or a module" : null;
 }
 
 export function refusalOf(obstacle: string): string {
@@ -42,19 +42,38 @@ export function refusalOf(obstacle: string): string {
 export function writeOutput(output: Output, text: string): void {
   const obstacle = obstacleTo(output);
   if (obstacle !== null) throw new Error(refusalOf(obstacle));
-  const { file, commentMark } = output;
-  writeWhole(file, commentMark === undefined ? text : withChecksum(text, commentMark));
+  const { file, syntax = "blanks" } = output;
+  writeWhole(file, text === "" || isStream(file) ? text : withChecksum(text, syntax));
 }
 
-/** Removes the file if it is a report, and keeps any other. A link stays, and loses its target. */
-export function removeReport({ file, inputs = [] }: Output): void {
-  if (hasContent(file) && !isInput(file, inputs) && isReport(file)) removeFile(targetOf(resolve(file))!);
+/** Returns a function that writes the next lines of a long report. The checksum is valid after each call, in case of a kill. */
+export function writeInParts(file: string): (lines: string) => void {
+  const checksum = new Checksum();
+  let ending: string | null = null;
+  return (lines) => {
+    if (isStream(file)) return appendOutput(file, lines);
+    const body = (ending === null ? lines : `\n${lines}`).slice(0, -1);
+    const next = checksum.add(body).ending("blanks");
+    if (ending === null) writeOutput({ file }, lines);
+    else replaceEnding(file, ending, body + next);
+    ending = next;
+  };
 }
 
-/** Whether a write would lose any content. A device, a pipe and redirected output have none. */
+/** Removes the file if a report may replace it, and keeps any other. A link stays, and loses its target. */
+export function removeReport(output: Output): void {
+  if (hasContent(output.file) && obstacleTo({ ...output, syntax: "blanks" }) === null)
+    removeFile(targetOf(resolve(output.file))!);
+}
+
+/** Whether a write would lose any content. */
 export function hasContent(file: string): boolean {
-  const stat = statSync(file, { throwIfNoEntry: false });
-  return stat?.isFile() === true && stat.size > 0 && targetOf(resolve(file)) !== null;
+  return !isStream(file) && Boolean(statSync(file, { throwIfNoEntry: false })?.size);
+}
+
+/** A device, a pipe and redirected output are never replaced, so they need no checksum. */
+function isStream(file: string): boolean {
+  return statSync(file, { throwIfNoEntry: false })?.isFile() === false || targetOf(resolve(file)) === null;
 }
 
 export function appendOutput(file: string, text: string): void {

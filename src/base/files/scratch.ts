@@ -14,6 +14,7 @@ import {
 } from "node:fs";
 import { rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { EXIT, UserError } from "../errors.ts";
 
 export { copyTree, removeTree, replaceFile } from "./portable.ts";
 
@@ -24,8 +25,18 @@ export function newScratchDirectory(parent: string, name: string): string {
 
 /** Creates the file's directory too. */
 export function writeScratch(file: string, content: string | Uint8Array): void {
-  mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, content);
+  try {
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, content);
+  } catch (error) {
+    throw scratchError(`cannot write ${file}: ${(error as Error).message}`);
+  }
+}
+
+/** A full or read-only temporary directory is a failure of the system, and not of the spec. */
+export function scratchError(failure: string): UserError {
+  const variable = process.platform === "win32" ? "TEMP" : "TMPDIR";
+  return new UserError(EXIT.system, `${failure}; set ${variable} to a writable directory with free space`);
 }
 
 /** `file` is a path or a descriptor. */

@@ -6,11 +6,15 @@ import { randomUUID } from "node:crypto";
 import {
   accessSync,
   chmodSync,
+  closeSync,
   constants,
   lstatSync,
+  openSync,
   readlinkSync,
+  readSync,
   realpathSync,
   statSync,
+  truncateSync,
   writeFileSync,
 } from "node:fs";
 import { dirname, join, resolve } from "node:path";
@@ -35,6 +39,17 @@ export function writeWhole(file: string, text: string): void {
     if (!CANNOT_REPLACE.has((error as NodeJS.ErrnoException).code)) throw error;
     writeFileSync(file, text);
   }
+}
+
+/** Replaces the last characters of a file, which are ASCII, in place. Throws if the file has another ending. */
+export function replaceEnding(file: string, ending: string, text: string): void {
+  using stack = new DisposableStack();
+  const found = Buffer.alloc(ending.length);
+  const position = Math.max(0, statSync(file).size - ending.length);
+  readSync(stack.adopt(openSync(file, "r"), closeSync), found, { position });
+  if (found.toString() !== ending) throw new Error("the file was edited meanwhile, so it stays");
+  truncateSync(file, position);
+  writeFileSync(file, text, { flag: "a" });
 }
 
 /** Follows links, also to a file that does not exist yet. Returns null for an open file. */

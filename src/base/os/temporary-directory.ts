@@ -1,7 +1,6 @@
 /** Temporary directories. Their creator removes them; any leftovers are removed when the process or thread exits. */
 import { tmpdir } from "node:os";
-import { EXIT, UserError } from "../errors.ts";
-import { newScratchDirectory, removeTree } from "../files/scratch.ts";
+import { newScratchDirectory, removeTree, scratchError } from "../files/scratch.ts";
 import { specScope } from "../spec-scope.ts";
 import { realPath } from "./paths.ts";
 
@@ -25,10 +24,7 @@ export function temporaryDirectory(name: string): string {
     directories.add(directory);
     return directory;
   } catch (error) {
-    throw new UserError(
-      EXIT.system,
-      `cannot create a temporary directory in ${parent}: ${(error as Error).message}; set ${process.platform === "win32" ? "TEMP" : "TMPDIR"} to a writable directory`,
-    );
+    throw scratchError(`cannot create a temporary directory in ${parent}: ${(error as Error).message}`);
   }
 }
 

@@ -14,6 +14,8 @@ import type { CiReport } from "./config.ts";
 import { ALLOWANCES } from "./coverage/coverage.ts";
 import { CHECK_FIELDS } from "./recorded-check.ts";
 
+export const REPORT_DIRECTORY = "dscheck-report";
+
 const CI_REPORTS: readonly CiReport[] = ["junit", "sarif", "markdown", "html", "itf", "scenario"];
 
 const NO_COUNT = expected("a whole number");
@@ -40,7 +42,7 @@ const CONFIG = fieldsOf({
   scenarios: v.nullish(v.array(FILE, expected("a list of file names")), []),
   types: v.optional(choiceOf(TYPES_MODES)),
   strict: v.optional(FLAG),
-  reportDirectory: v.optional(nonEmptyText(expected("a directory name")), "dscheck-report"),
+  reportDirectory: v.optional(nonEmptyText(expected("a directory name")), REPORT_DIRECTORY),
   reports: v.optional(v.array(choiceOf(CI_REPORTS), expected("a list")), CI_REPORTS),
 });
 

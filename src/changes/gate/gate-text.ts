@@ -194,16 +194,17 @@ function resultText({ input, why, cached, key, statesBefore, isScenario }: CiRow
   return `${verdictLabel(input)}, ${storedInWords(input.result)}, ${from}`;
 }
 
-export function ciEnd(rows: readonly CiRow[], paint: Paint): string {
+export function ciEnd(rows: readonly CiRow[], paint: Paint, isInterrupted: boolean): string {
   const { good, failed, unfinished, notRun, cached } = totals(rows);
-  const parts = [`${good} of ${rows.length} checks as expected`];
+  const parts = [`${isInterrupted ? "interrupted, with " : ""}${good} of ${rows.length} checks as expected`];
   const fellBack = rows.filter((row) => row.fellBack !== undefined).length;
   if (fellBack > 0) parts.push(`${fellBack} fell back to bounds`);
   if (cached > 0) parts.push(`${cached} from the cache`);
   if (failed > 0) parts.push(`${failed} failed`);
   if (unfinished > 0) parts.push(`${unfinished} unfinished`);
   if (notRun > 0) parts.push(`${notRun} not run`);
-  const colour = failed > 0 ? paint.bad : unfinished + notRun > 0 ? paint.unsure : paint.good;
+  const colour =
+    failed > 0 ? paint.bad : isInterrupted || unfinished + notRun > 0 ? paint.unsure : paint.good;
   return colour(parts.join(", "));
 }
 
@@ -230,13 +231,15 @@ export function foremost(rows: readonly CiRow[]): CiRow | null {
 /** Returns the verdict of the first failed check, else of the first unfinished one, else that of the whole run. */
 export function overallVerdict(
   rows: readonly CiRow[],
-  isRefused = false,
+  isRefused: boolean,
+  isInterrupted: boolean,
 ): Verdict | "weaker" | "as-expected" | "not-run" {
   const bad = rows.filter(({ good }) => good === false);
   const first = bad.find((row) => !isUnfinished(row)) ?? bad[0];
   if (first !== undefined) return first.input?.report.verdict ?? "stopped";
   if (isRefused) return "weaker";
-  return rows.every(({ good }) => good === null) ? "not-run" : "as-expected";
+  if (rows.every(({ good }) => good === null)) return "not-run";
+  return isInterrupted ? "stopped" : "as-expected";
 }
 
 export interface WrittenFile {
@@ -248,11 +251,11 @@ export interface WrittenFile {
 }
 
 /** Returns the fields of the JSON document that describe the checks. */
-export function ciReport(rows: readonly CiRow[], files: readonly WrittenFile[], isRefused = false): object {
+export function ciReport(rows: readonly CiRow[], files: readonly WrittenFile[], verdict: string): object {
   const written = (index: number | null): object[] =>
     files.filter((one) => one.index === index).map(({ kind, file }) => ({ kind, file }));
   return {
-    verdict: overallVerdict(rows, isRefused),
+    verdict,
     totals: { checks: rows.length, ...totals(rows) },
     checks: rows.map((row) => ({
       name: row.name,

@@ -7,19 +7,26 @@
 import { readFileSync, statSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { orElse } from "../../base/errors.ts";
-import { appendOutput, hasContent, makeDirectory, removeReport } from "../../base/files/outputs.ts";
-import { displayPath, pathInside, slashed } from "../../base/os/paths.ts";
+import {
+  appendOutput,
+  hasContent,
+  makeDirectory,
+  type Output,
+  removeReport,
+} from "../../base/files/outputs.ts";
+import { displayPath, pathInside, realPath, slashed } from "../../base/os/paths.ts";
 import { attempt } from "../../check/command-line/files.ts";
 import { expectWritable, outputOf, saveOutput } from "../../check/command-line/output-files.ts";
 import { categoryOfEnvironment, specFrom } from "../../check/command-line/report-files.ts";
 import { jsonText, warn } from "../../check/command-line/terminal.ts";
+import { noteUnwritten, tryWriting } from "../../check/command-line/unwritten.ts";
 import { REPORT_KINDS, reportFiles } from "../../report/formats/kinds.ts";
 import { GITHUB_SUMMARY_BYTES_MAX, SUMMARY_BYTES_MAX } from "../../report/formats/page-size.ts";
 import { tracesOf } from "../../report/text/findings.ts";
-import { isRefused } from "./change/change-text.ts";
 import type { CiReport } from "./config.ts";
+import { REPORT_DIRECTORY } from "./config-shape.ts";
 import { ciAnnotations, ciJunit, ciMarkdown, ciSarif, type Overview } from "./documents.ts";
-import { type CiRow, foremost, overallVerdict, type WrittenFile } from "./gate-text.ts";
+import { type CiRow, foremost, type WrittenFile } from "./gate-text.ts";
 import type { LoadedConfig } from "./load-config.ts";
 
 const LIST = "files.json";
@@ -35,19 +42,22 @@ const TRACE_FILES: readonly (readonly [kind: CiReport, ending: string])[] = [
 /** Creates the report directory, and removes the previous run's reports. Throws a UserError if a file of the user is in the way. */
 export function clearReports(config: LoadedConfig): void {
   const { reportDirectory: directory, reports } = config;
-  const inputs = inputsOf(config);
   const failure = `cannot write reports to ${displayPath(directory)}`;
   attempt(failure, () => makeDirectory(directory));
   const summaries = Object.entries(SUMMARIES).filter(([kind]) => reports.includes(kind as CiReport));
   for (const file of [LIST, ...summaries.map(([, name]) => name)].map((name) => join(directory, name)))
-    expectWritable(`${displayPath(file)} (reportDirectory)`, { file, inputs });
+    expectWritable(`${displayPath(file)} (reportDirectory)`, outputIn(config, file));
   attempt(failure, () => {
-    for (const file of listedIn(directory)) removeReport({ file, inputs });
+    for (const file of listedIn(directory)) removeReport(outputIn(config, file));
   });
 }
 
-function inputsOf({ file, checks, scenarios }: LoadedConfig): string[] {
-  return [file, ...[...checks, ...scenarios].map(({ path }) => path)];
+/** A directory with another name than the default may have files of the user. The user may also edit a scenario. */
+function outputIn(config: LoadedConfig, file: string, kind = "json"): Output {
+  const inputs = [config.file, ...[...config.checks, ...config.scenarios].map(({ path }) => path)];
+  const folder = join(realPath(dirname(config.reportDirectory)), REPORT_DIRECTORY);
+  const isInside = hasContent(file) && pathInside(folder, realPath(file)) !== null;
+  return { ...outputOf(kind, file, inputs), isOwn: isInside && !file.endsWith(".yaml") };
 }
 
 /** Returns the files that the previous run listed, unless they are outside the directory. */
@@ -65,15 +75,14 @@ export async function writeReports(
 ): Promise<WrittenFile[]> {
   const { reportDirectory: directory, reports } = config;
   const files: WrittenFile[] = [];
-  const inputs = inputsOf(config);
-  const write = (kind: string, file: string, text: string): string =>
-    attempt(`cannot write reports to ${displayPath(directory)}`, () => {
+  const write = (kind: string, file: string, text: string): string | null =>
+    tryWriting(`cannot write the report ${displayPath(file)}`, () => {
       makeDirectory(dirname(file));
-      return saveOutput(outputOf(kind, file, inputs), text);
+      return saveOutput(outputIn(config, file, kind), text);
     });
   const add = (index: number | null, kind: CiReport, name: string, text: string | null): void => {
-    if (text === null) return;
-    files.push({ index, kind, file: displayPath(write(kind, resolve(directory, name), text)) });
+    const saved = text && write(kind, resolve(directory, name), text);
+    if (saved) files.push({ index, kind, file: displayPath(saved) });
   };
   const category = categoryOfEnvironment(process.env);
   if (reports.includes("junit")) add(null, "junit", SUMMARIES.junit, await ciJunit(rows));
@@ -83,14 +92,12 @@ export async function writeReports(
   for (const { index, input } of rows) {
     if (input === null || tracesOf(input.result).length === 0) continue;
     const start = join(directory, "traces", `${index + 1}-${input.run.spec.replaceAll(/[^\w.-]+/g, "-")}`);
-    for (const [kind, ending] of TRACE_FILES.filter(([kind]) => reports.includes(kind)))
-      for (const { file, text } of await reportFiles(
-        REPORT_KINDS[kind],
-        start + ending,
-        input,
-        specFrom(input),
-      ))
-        add(index, kind, file, text);
+    for (const [kind, ending] of TRACE_FILES.filter(([kind]) => reports.includes(kind))) {
+      const traces = await reportFiles(REPORT_KINDS[kind], start + ending, input, specFrom(input)).catch(
+        (error) => noteUnwritten(`cannot write the report ${displayPath(start + ending)}`, error),
+      );
+      for (const { file, text } of traces ?? []) add(index, kind, file, text);
+    }
   }
   for (const file of listedIn(directory).filter(hasContent).map(displayPath))
     if (!files.some((written) => written.file === file))
@@ -112,7 +119,7 @@ export function reportToGithub(
   rows: readonly CiRow[],
   files: readonly WrittenFile[],
   directory: string,
-  overview: Overview,
+  { verdict, ...overview }: Overview & { readonly verdict: string },
   environment: NodeJS.ProcessEnv,
 ): string {
   const { GITHUB_STEP_SUMMARY: summary, GITHUB_OUTPUT: output } = environment;
@@ -122,7 +129,7 @@ export function reportToGithub(
     const trace = files.find(({ index }) => index === first?.index);
     // Each value must fit on one line.
     const values = {
-      verdict: overallVerdict(rows, overview.change !== null && isRefused(overview.change)),
+      verdict,
       states: rows.reduce((sum, { input }) => sum + (input?.result.states.distinct ?? 0), 0),
       trace: trace?.file.replaceAll(/[\r\n]/g, " ") ?? "",
       complete: rows.every(isFinished),
@@ -156,5 +163,5 @@ function isFinished({ good, input, statesKept }: CiRow): boolean {
 }
 
 function append(file: string, text: string): void {
-  attempt(`cannot append to ${file}`, () => appendOutput(file, text));
+  tryWriting(`cannot append to ${file}`, () => appendOutput(file, text));
 }

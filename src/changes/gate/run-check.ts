@@ -175,13 +175,13 @@ function unfinished(
   { run, result, report }: ReportInput,
   { statesBefore, statesKept }: Resumed,
 ): string[] {
+  if (report.error !== null) return [report.error.message];
   const next =
     statesKept > statesBefore
       ? "the next run resumes the search"
       : "this run saved no new states for the next run to resume from; raise the limit";
   const { stopped } = result;
-  if (stopped?.by !== "seconds")
-    return [`unfinished: ${next}`, report.error?.message ?? verdictInWords(run, result)];
+  if (stopped?.by !== "seconds") return [`unfinished: ${next}`, verdictInWords(run, result)];
   const budget = run.limits.seconds === maxSeconds ? `maxSeconds ${maxSeconds}` : "--max-seconds";
   const reported = `unfinished: the time limit (${budget}) was reached; ${next}`;
   return stopped.growing === "" ? [reported] : [reported, stopped.growing];

@@ -12,15 +12,19 @@ import { warn } from "./terminal.ts";
 
 export const TLA_TRACE = "-dumpTrace tla";
 
-/** The formats whose files are source files. */
-const COMMENT_MARKS: Readonly<Record<string, Output["commentMark"]>> = {
-  scenario: "#",
-  vitest: "//",
-  [TLA_TRACE]: "\\*",
+/** The formats that have comments. */
+const SYNTAXES: Readonly<Record<string, Output["syntax"]>> = {
+  scenario: "yaml",
+  vitest: "typescript",
+  [TLA_TRACE]: "tla",
+  html: "markup",
+  junit: "markup",
+  markdown: "markup",
+  mermaid: "mermaid",
 };
 
 export function outputOf(kind: string, file: string, inputs: readonly string[] = []): Output {
-  return { file, commentMark: COMMENT_MARKS[kind], inputs };
+  return { file, syntax: SYNTAXES[kind], inputs };
 }
 
 /** Returns the existing files that have the names of further traces (FILE-2.ext) or of walks (FILE-walk-1.ext). */

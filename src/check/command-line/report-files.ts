@@ -15,9 +15,9 @@ import type { SourceRoot } from "../../report/source-root.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { pathOfRead } from "../load/data-files.ts";
 import type { CommandArguments } from "./arguments.ts";
-import { attempt } from "./files.ts";
 import { expectWritable, inputsAtRisk, numberedFiles, outputOf, saveOutput } from "./output-files.ts";
 import { warn } from "./terminal.ts";
+import { noteUnwritten, tryWriting } from "./unwritten.ts";
 
 export interface Target {
   readonly kind: string;
@@ -50,12 +50,9 @@ export async function reportTargets(given: CommandArguments): Promise<Target[]> 
       throw wrongOption(`--report: unknown kind ${JSON.stringify(kind)}${didYouMean(kind, kinds)}`);
     if (file === STANDARD_OUTPUT) return standardOutput(kind, REPORT_KINDS[kind].of, values);
     checkOutput(`--report ${text}`, outputOf(kind, file, inputs));
-    return {
-      kind,
-      file,
-      inputs,
-      ...(values.has("walks") && WALK_KINDS.includes(kind) && { hasWalks: true }),
-    };
+    if (!values.has("walks") || !WALK_KINDS.includes(kind)) return { kind, file, inputs };
+    for (const walk of numberedFiles(file, "walk-")) expectWritable(walk, { file: walk, inputs });
+    return { kind, file, inputs, hasWalks: true };
   });
   const repeated = targets.findIndex(({ file }, at) =>
     targets.slice(0, at).some((earlier) => isSamePath(earlier.file, file)),
@@ -82,6 +79,13 @@ export function expectKinds(targets: readonly Target[], kinds: readonly string[]
       );
 }
 
+/** For a command that writes no report if it fails. Its earlier reports could then be mistaken for its result. */
+export function emptyReports(targets: readonly Target[]): void {
+  for (const target of targets)
+    if (target.file !== STANDARD_OUTPUT && hasContent(target.file))
+      writeReport(target, { file: target.file, text: "" });
+}
+
 function standardOutput(kind: string, of: "run" | "trace", values: CommandArguments["values"]): Target {
   if (of === "trace")
     throw wrongOption(
@@ -104,10 +108,14 @@ export async function writeReports(
   const { REPORT_KINDS, reportFiles } = await import("../../report/formats/kinds.ts");
   const input = inEnvironment(given);
   let printed = "";
-  for (const target of targets.map((one) => withDataFiles(one, input)))
-    for (const written of await reportFiles(REPORT_KINDS[target.kind], target.file, input, specFrom(input)))
+  for (const target of targets.map((one) => withDataFiles(one, input))) {
+    const files = await reportFiles(REPORT_KINDS[target.kind], target.file, input, specFrom(input)).catch(
+      (error) => noteUnwritten(`cannot write the report ${target.file}`, error),
+    );
+    for (const written of files ?? [])
       if (target.file === STANDARD_OUTPUT) printed += written.text ?? "";
       else writeReport(target, written, announce);
+  }
   return printed;
 }
 
@@ -155,10 +163,11 @@ function onTerminal(sentence: string): void {
   if (process.stderr.isTTY) warn(sentence);
 }
 
+/** Never throws; see unwritten.ts. */
 export function writeReport(target: Target, { file, text }: ReportFile, announce = onTerminal): void {
   const { kind, inputs, hasWalks } = target;
   const output = outputOf(kind, file, inputs);
-  attempt(`cannot write the report ${file}`, () => {
+  tryWriting(`cannot write the report ${file}`, () => {
     if (text !== null) {
       const saved = saveOutput(output, text);
       if (text !== "") announce(`Wrote the ${kind} report to ${saved}`);

@@ -1,11 +1,9 @@
-/** The thread program of `--dump-graph`: explores a small model and writes its state graph for Graphviz. */
+/** The thread program of `--dump-graph`: explores a small model and returns its state graph for Graphviz. */
 
 import { wrongOption } from "../../base/errors.ts";
-import { writeOutput } from "../../base/files/outputs.ts";
 import { grouped } from "../../base/text/layout.ts";
 import { useNotation } from "../../report/notation.ts";
 import { EvaluationError, RuleError } from "../../spec/errors.ts";
-import { attempt } from "../command-line/files.ts";
 import { loadSpec } from "../load/load-spec.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { checkAgainstModel, givenParameters } from "../options/options-for-spec.ts";
@@ -16,12 +14,12 @@ import { exploreGraph } from "./graph.ts";
 /** Roughly the most states that Graphviz can lay out and a person can read. */
 const GRAPH_STATES_MAX = 2000;
 
-/** Writes the graph and returns null. On a spec error, returns the reason instead. Throws if the model is too large. */
-export async function writeGraph(
+/** Returns the graph's text, or why there is none after a spec error. Throws if the model is too large. */
+export async function graphText(
   spec: string,
   options: CheckedOptions,
   file: string,
-): Promise<string | null> {
+): Promise<{ text: string } | { why: string }> {
   const loaded = await loadSpec(spec, options.files);
   try {
     const parameters = loaded.resolve(givenParameters(loaded.spec, options));
@@ -35,18 +33,16 @@ export async function writeGraph(
       throw wrongOption(
         `--dump-graph ${file}: ${loaded.spec.name} has more than ${grouped(GRAPH_STATES_MAX)} states (counted without symmetry); use smaller parameter values, or add --max-depth`,
       );
-    const text = dotGraph(run, graph);
-    attempt(`cannot write the graph ${file}`, () => writeOutput({ file }, text));
     for (const { name } of model.learnedNetworks)
       process.stderr.write(
         `dscheck: ${file} (--dump-graph) keeps the messages that m.ignore(${name}) drops\n`,
       );
-    return null;
+    return { text: dotGraph(run, graph) };
   } catch (error) {
     // Only warn about a spec error: the check that runs next finds it too, and reports it in detail.
     if (error instanceof RuleError)
-      return "the spec breaks a rule of dscheck (for example, an action is not a pure function)";
-    if (error instanceof EvaluationError) return "the spec cannot be evaluated";
+      return { why: "the spec breaks a rule of dscheck (for example, an action is not a pure function)" };
+    if (error instanceof EvaluationError) return { why: "the spec cannot be evaluated" };
     throw error;
   }
 }

@@ -19,6 +19,7 @@ import type {
   TransformOptions,
 } from "esbuild";
 import { EXIT, UserError } from "../../base/errors.ts";
+import { scratchError } from "../../base/files/scratch.ts";
 import { withForwardedErrors } from "../../base/os/child-errors.ts";
 import { isPackaged } from "../../base/os/packaged.ts";
 import { displayPath, isSamePath, slashed } from "../../base/os/paths.ts";
@@ -297,6 +298,7 @@ function describeFailure(path: string, error: unknown): UserError {
   const first = messages?.[0];
   if (first === undefined)
     return new UserError(EXIT.spec, `${displayPath(path)}: ${String((error as Error).message ?? error)}`);
+  if (/^Failed to (write to|create) output/.test(first.text)) return scratchError(first.text);
   const { location } = first;
   refuseEncoding([location === null ? path : pathOfInput(location.file)]);
   const place =

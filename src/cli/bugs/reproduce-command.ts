@@ -52,6 +52,7 @@ export async function reproduceCommand(given: CommandArguments, json: boolean): 
       interrupted,
       repairsOf(run, subject.runs),
     );
+    const printed = at === 0 ? await writeReports(targets, { ...checked, verbose }) : "";
     if (interrupted.aborted) return EXIT.interrupted;
     const { report } = checked;
     const differences = differencesOf(recorded, report);
@@ -63,7 +64,7 @@ export async function reproduceCommand(given: CommandArguments, json: boolean): 
     const shown = { expected: verbose ? checked.expected : null, fullStates: given.flags.has("full-states") };
     const text = await textOfRun({ ...checked, ...shown, verbose }, style);
     if (!json) await printOn(`${text}${runResult({ differences, command }, recorded.expect!, colours)}`);
-    if (at === 0) await print(await writeReports(targets, { ...checked, verbose }));
+    await print(printed);
   }
   if (!json && subject.whyNoRepair !== undefined)
     await printOn(`\n${uncheckedRepair(subject.whyNoRepair, colours, columns)}`);

@@ -6,6 +6,7 @@ import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { commandFeatures, rawOptions } from "../../check/command-line/raw-options.ts";
 import { reportTargets, type Target, writeReports } from "../../check/command-line/report-files.ts";
 import { jsonText, paint, print, width } from "../../check/command-line/terminal.ts";
+import { unwritten } from "../../check/command-line/unwritten.ts";
 import { withDebugCommand } from "../../check/debug/saved-failures.ts";
 import { refuseConflicts } from "../../check/options/combinations/refuse.ts";
 import { allowingReduce } from "../../check/options/implied-reduce.ts";
@@ -113,7 +114,7 @@ export async function runAndReport(
     process.stdout.write(`${sizeRowLines(row, rowCount++ === 0, width()).join("\n")}\n`);
   };
   interruptible();
-  const checked = await reportingFailure(given, async () => {
+  const checked = await reportingFailure(given, targets, async () => {
     try {
       expectEffect(given, targets);
       return withWholeTime(await run({ onProgress, signal: interrupted }, notify, onSize), began);
@@ -161,6 +162,8 @@ async function finishCheckpoint(
   { result }: FinishedRun,
   keepGoing: boolean,
 ): Promise<void> {
+  // `resume` can then write the missing reports without a whole search.
+  if (unwritten.length > 0) return;
   const { settleCheckpoint } = await import("../../check/stored-searches/checkpoints/checkpoints.ts");
   const howToResume = settleCheckpoint(directory, result, keepGoing);
   if (howToResume !== null) process.stderr.write(`dscheck: ${howToResume}\n`);

@@ -4,10 +4,10 @@ import { UserError } from "../../base/errors.ts";
 import { removeReport } from "../../base/files/outputs.ts";
 import { interrupted } from "../../base/os/interrupt.ts";
 import type { CommandArguments } from "../../check/command-line/arguments.ts";
-import { attempt } from "../../check/command-line/files.ts";
-import { inputsAtRisk } from "../../check/command-line/output-files.ts";
+import { inputsAtRisk, saveOutput } from "../../check/command-line/output-files.ts";
 import { commandFeatures, commandOptions } from "../../check/command-line/raw-options.ts";
 import { checkOutput } from "../../check/command-line/report-files.ts";
+import { tryWriting } from "../../check/command-line/unwritten.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { LimitError } from "../../check/load/thread-limits.ts";
 import { refuseInMode } from "../../check/options/combinations/refuse.ts";
@@ -35,20 +35,21 @@ export async function dumpGraph(
   options = commandOptions(given),
 ): Promise<void> {
   refuseInMode("dumpGraph", commandFeatures(given));
-  const output = { file, inputs: await inputsAtRisk(given, [file]) };
+  const output = { file, syntax: "dot", inputs: await inputsAtRisk(given, [file]) } as const;
   checkOutput(`--dump-graph ${file}`, output);
   // If this run writes no graph, the graph of an earlier run could be mistaken for it.
-  attempt(`cannot write the graph ${file}`, () => removeReport(output));
+  tryWriting(`cannot remove the graph ${file}`, () => removeReport(output));
   const thread = new SpecThread<typeof import("../../check/graph/graph-file.ts")>(
     new URL("../../check/graph/graph-file.js", import.meta.url),
     { limits: options.search },
   );
-  const why = await thread.callOnce("writeGraph", given.spec!, options, file).catch((error: unknown) => {
+  const graph = await thread.callOnce("graphText", given.spec!, options, file).catch((error: unknown) => {
     if (error instanceof LimitError)
-      return `the ${error.by === "memory" ? "memory" : "time"} limit was reached`;
+      return { why: `the ${error.by === "memory" ? "memory" : "time"} limit was reached` };
     // Ignore the error if the user interrupted, because the check that runs next reports the interrupt.
     if (!interrupted.aborted) throw error;
-    return "the check was interrupted";
+    return { why: "the check was interrupted" };
   });
-  if (why !== null) process.stderr.write(`dscheck: ${why}, so ${file} (--dump-graph) was not written\n`);
+  if ("text" in graph) tryWriting(`cannot write the graph ${file}`, () => saveOutput(output, graph.text));
+  else process.stderr.write(`dscheck: ${graph.why}, so ${file} (--dump-graph) was not written\n`);
 }

@@ -4,7 +4,7 @@ import { EXIT, oneLine, UserError } from "../../base/errors.ts";
 import { shellCommand } from "../../base/os/shell.ts";
 import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { givenWords } from "../../check/command-line/raw-options.ts";
-import { reportTargets, writeReports } from "../../check/command-line/report-files.ts";
+import { type Target, writeReports } from "../../check/command-line/report-files.ts";
 import { print } from "../../check/command-line/terminal.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { messageOf } from "../../spec/errors.ts";
@@ -15,13 +15,13 @@ const OMITTED = ["report", "format", "conf"];
 /** Returns the result of `work`. If `work` throws, writes the error to every `--report`, and throws it again. */
 export async function reportingFailure<Result>(
   given: CommandArguments,
+  targets: readonly Target[],
   work: () => Result | Promise<Result>,
 ): Promise<Result> {
   try {
     return await work();
   } catch (error) {
-    if (given.values.has("report"))
-      await print(await writeReports(await reportTargets(given), await failedRun(given, error)));
+    if (targets.length > 0) await print(await writeReports(targets, await failedRun(given, error)));
     throw error;
   }
 }

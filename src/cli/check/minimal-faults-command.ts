@@ -55,7 +55,7 @@ interface Outcome {
 
 export async function minimalFaultsCommand(given: CommandArguments, json: boolean): Promise<number> {
   const targets = await reportTargets(given);
-  const outcome = await reportingFailure(given, () => analyse(given, json));
+  const outcome = await reportingFailure(given, targets, () => analyse(given, json));
   await stopHandlingInterrupts();
   const { report, searches } = outcome;
   const exitCode = exitCodeOf(report);

@@ -7,6 +7,7 @@
 import { displayPath } from "../../base/os/paths.ts";
 import { type CommandArguments, parseArguments } from "../../check/command-line/arguments.ts";
 import { commandOptions } from "../../check/command-line/raw-options.ts";
+import { reportTargets } from "../../check/command-line/report-files.ts";
 import { optionWords } from "../../check/options/option-words.ts";
 import { restoredFiles } from "../../check/options/tla-files.ts";
 import { checkpointIn } from "../../check/stored-searches/checkpoints/checkpoints.ts";
@@ -14,7 +15,8 @@ import { checkCommand } from "./check-command.ts";
 import { reportingFailure } from "./failed-reports.ts";
 
 export async function resumeCommand(given: CommandArguments, json: boolean): Promise<number> {
-  return checkCommand(await reportingFailure(given, () => resumedArguments(given)), json);
+  const targets = await reportTargets(given);
+  return checkCommand(await reportingFailure(given, targets, () => resumedArguments(given)), json);
 }
 
 function resumedArguments(given: CommandArguments): CommandArguments {

@@ -1,6 +1,6 @@
 /** `--simulate --walks N`: writes passing walks for tests in other languages, and then runs the simulation. */
 import { setTimeout as timeout } from "node:timers/promises";
-import { UserError, wrongOption } from "../../base/errors.ts";
+import { EXIT, UserError, wrongOption } from "../../base/errors.ts";
 import { interrupted, interruptible } from "../../base/os/interrupt.ts";
 import { every } from "../../base/os/timers.ts";
 import { plural } from "../../base/text/layout.ts";
@@ -8,6 +8,7 @@ import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { commandFeatures, commandOptions } from "../../check/command-line/raw-options.ts";
 import { reportTargets } from "../../check/command-line/report-files.ts";
 import { warn } from "../../check/command-line/terminal.ts";
+import { unwritten } from "../../check/command-line/unwritten.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { LimitError } from "../../check/load/thread-limits.ts";
 import { refuseInMode } from "../../check/options/combinations/refuse.ts";
@@ -37,9 +38,11 @@ export async function checkWithWalks(
 ): Promise<number> {
   const began = performance.now();
   interruptible();
-  const written = await reportingFailure(given, () => writeWalks(given));
+  const targets = await reportTargets(given);
+  const ofWalks = targets.filter(({ hasWalks }) => hasWalks);
+  const written = await reportingFailure(given, targets, () => writeWalks(given, ofWalks));
   const { report } = await simulate((options) => withTimeLeft(options, secondsSince(began)));
-  if (!("message" in written)) return report.exitCode;
+  if (!("message" in written) || written.code === EXIT.system) return report.exitCode;
   // These walks are not those of the simulation, so only they may have met the failure.
   if (report.violations.length === 0) throw new UserError(written.code, written.message);
   warn("the spec fails, so no walk was written");
@@ -59,12 +62,11 @@ function withTimeLeft(options: CheckedOptions, secondsUsed: number): CheckedOpti
   return { ...options, search: { ...options.search, secondsMax } };
 }
 
-async function writeWalks(given: CommandArguments): Promise<WrittenWalks> {
+async function writeWalks(given: CommandArguments, targets: readonly WalkTarget[]): Promise<WrittenWalks> {
   const features = { check: { label: "check" }, ...commandFeatures(given) };
   for (const mode of ["minimalFaults", "check"] as const) refuseInMode(mode, features);
   const options = commandOptions(given);
   const walkCount = walkCountOf("--walks", given.values.get("walks")![0]);
-  const targets = (await reportTargets(given)).filter(({ hasWalks }) => hasWalks);
   if (targets.length === 0)
     throw wrongOption(
       "--walks has no effect without a format; add --report itf=FILE or --report script=FILE",
@@ -95,6 +97,10 @@ async function writeInThread(
     return await thread.call("writeWalks", request, targets, tally.memory);
   } catch (error) {
     await close(tally);
+    if (error instanceof UserError && error.code === EXIT.system) {
+      unwritten.push(error);
+      return error;
+    }
     if (!(error instanceof UserError && (error instanceof LimitError || interrupted.aborted))) throw error;
     const remedy = error instanceof LimitError ? REMEDIES[error.by] : "";
     throw new UserError(

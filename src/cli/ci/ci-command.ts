@@ -22,7 +22,7 @@ import { withNoteFlags } from "../../changes/gate/doubts.ts";
 import { rowWithNextSteps } from "../../changes/gate/failure/next-steps.ts";
 import { boundedCheck } from "../../changes/gate/fallback/bounded-check.ts";
 import { runGate } from "../../changes/gate/gate-run.ts";
-import { type CiRow, ciEnd, ciReport, ciRowLines } from "../../changes/gate/gate-text.ts";
+import { type CiRow, ciEnd, ciReport, ciRowLines, overallVerdict } from "../../changes/gate/gate-text.ts";
 import { configFile, type LoadedConfig, readConfig } from "../../changes/gate/load-config.ts";
 import { footnoteLines } from "../../changes/gate/log/footnotes.ts";
 import { progressOf } from "../../changes/gate/log/progress.ts";
@@ -157,8 +157,9 @@ async function conclude(
   const isTooWeak = change !== null && isRefused(change);
   const exitCode = exitCodeOf(rows, isTooWeak);
   const weaker = change === null ? "" : weakerText(change);
-  const totals = ciEnd(rows, paintFor(false));
-  const overview = { end: weaker === "" ? totals : `${totals}; ${weaker}`, change };
+  const totals = ciEnd(rows, paintFor(false), interrupted.aborted);
+  const verdict = overallVerdict(rows, isTooWeak, interrupted.aborted);
+  const overview = { end: weaker === "" ? totals : `${totals}; ${weaker}`, change, verdict };
   const files = await writeReports(config, rows, overview);
   const annotations = reportToGithub(rows, files, config.reportDirectory, overview, process.env);
   for (const { place, name, input } of rows.filter(isWrongConfig))
@@ -171,7 +172,7 @@ async function conclude(
     const head = { config: displayPath(config.file), base: shownBase, ...changes, ...skipped };
     const gaps = uncovered.map(({ row, properties }) => ({ spec: row.file, properties }));
     const warnings = gaps.length > 0 && { uncovered: gaps };
-    await print(documentText({ ...head, ...ciReport(rows, files, isTooWeak), ...warnings, exitCode }));
+    await print(documentText({ ...head, ...ciReport(rows, files, verdict), ...warnings, exitCode }));
     // Write annotations to standard error, where GitHub also reads them, to keep standard output pure JSON.
     process.stderr.write(annotations);
   } else {
@@ -183,7 +184,7 @@ async function conclude(
     const label = change === null ? [] : labelInWords(change);
     const lastLines = [
       ...footnotes,
-      ciEnd(rows, colours) + (weaker === "" ? "" : separator + colour(weaker)),
+      ciEnd(rows, colours, interrupted.aborted) + (weaker === "" ? "" : separator + colour(weaker)),
       ...label.flatMap((text) => hang("", text, width())).map(colour),
       ...warned,
     ].join("\n");

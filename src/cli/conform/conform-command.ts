@@ -3,7 +3,6 @@
 import { resolve } from "node:path";
 import { disposedTogether } from "../../base/disposal.ts";
 import { EXIT, UserError, wrongOption } from "../../base/errors.ts";
-import { hasContent } from "../../base/files/outputs.ts";
 import { interruptible, stopHandlingInterrupts } from "../../base/os/interrupt.ts";
 import { displayPath } from "../../base/os/paths.ts";
 import { shellCommand } from "../../base/os/shell.ts";
@@ -13,11 +12,11 @@ import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { commandOptions, givenWords } from "../../check/command-line/raw-options.ts";
 import {
   categoryOfEnvironment,
+  emptyReports,
   expectKinds,
   reportTargets,
   sourceRoot,
   type Target,
-  writeReport,
   writeTexts,
 } from "../../check/command-line/report-files.ts";
 import { jsonText, paint, print, warn, width } from "../../check/command-line/terminal.ts";
@@ -106,9 +105,7 @@ async function targetsOf(given: CommandArguments, map: string): Promise<Target[]
     specs: [...given.specs.map((file) => (file === STANDARD_INPUT ? "/dev/stdin" : file)), map],
   });
   expectKinds(targets, LIMITED_REPORTS.conform, "conform");
-  // Empty the old reports now. If this run fails, they could be mistaken for its result.
-  for (const target of targets)
-    if (target.file !== "-" && hasContent(target.file)) writeReport(target, { file: target.file, text: "" });
+  emptyReports(targets);
   return targets;
 }
 

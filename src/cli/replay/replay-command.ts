@@ -15,6 +15,7 @@ import { LIMITED_REPORTS } from "../../check/options/option-table.ts";
 import type { ReplayRun } from "../../check/replay/run-replay.ts";
 import { distinctNotes, noteFields } from "../../report/notes.ts";
 import { notesText } from "../../report/text/notes-text.ts";
+import { reportingFailure } from "../check/failed-reports.ts";
 import { replayText } from "./replay-text.ts";
 
 export async function replayCommand(given: CommandArguments, json: boolean): Promise<number> {
@@ -28,7 +29,7 @@ export async function replayCommand(given: CommandArguments, json: boolean): Pro
     new URL("../../check/trace-files/replay-file.js", import.meta.url),
     { onNote: log.add },
   );
-  const plain = await thread.callOnce("replayFile", given);
+  const plain = await reportingFailure(given, targets, () => thread.callOnce("replayFile", given));
   // The JSON report of a replay has no explanation.
   const replayed = json && targets.length === 0 ? plain : await comparedWithRepair(plain);
   await stopHandlingInterrupts();

@@ -1,17 +1,18 @@
 /** `dscheck tlc`: a check with TLC's command line, files and exit codes. */
 
 import { randomInt } from "node:crypto";
-import { dirname, parse, resolve } from "node:path";
+import { basename, dirname, join, parse, resolve } from "node:path";
 import { EXIT, UserError, wrongOption } from "../../base/errors.ts";
 import { makeDirectory, obstacleTo, refusalOf } from "../../base/files/outputs.ts";
 import { shellCommand } from "../../base/os/shell.ts";
 import { reading, statOf } from "../../base/os/stat.ts";
 import { type CommandArguments, parseArguments, wantsJson } from "../../check/command-line/arguments.ts";
-import { attempt } from "../../check/command-line/files.ts";
+import { attempt, namesIn } from "../../check/command-line/files.ts";
 import { inputsAtRisk, outputOf, TLA_TRACE } from "../../check/command-line/output-files.ts";
 import { commandFeatures, formatOf } from "../../check/command-line/raw-options.ts";
 import { type Target, withDataFiles, writeReport } from "../../check/command-line/report-files.ts";
 import { print } from "../../check/command-line/terminal.ts";
+import { unwritten } from "../../check/command-line/unwritten.ts";
 import { errorData } from "../../check/errors/error-data.ts";
 import type { Features } from "../../check/options/combinations/features.ts";
 import { refuseInMode } from "../../check/options/combinations/refuse.ts";
@@ -44,9 +45,11 @@ export async function tlcCommand(words: readonly string[]): Promise<number> {
     const writeTraces = await traceWriter(run, given);
     const checked = await check(line, run, given, output);
     const code = given.values.has("expect") ? checked.report.exitCode : exitCodeOf(checked, run);
-    // Writing can fail, so it must precede the line of success.
     writeTraces(checked);
-    await printText(() => output.afterReport(checked, code) + output.lastLine(code));
+    for (const message of checked.result.unwritten ?? []) unwritten.push(new UserError(EXIT.system, message));
+    // A script may ignore the exit code, and look only for an error line.
+    const errors = unwritten.map((error) => output.refusal(errorData(error))).join("");
+    await printText(() => output.afterReport(checked, code) + errors + output.lastLine(code));
     return code;
   } catch (error) {
     const refusal = errorData(error);
@@ -174,10 +177,19 @@ async function walksOf(run: TlcRun, given: CommandArguments, seed: number): Prom
   const [count, file] = ["num=", "file="].map((key) =>
     settings.findLast((one) => one.startsWith(key))?.slice(key.length),
   );
-  if (file !== undefined) await prepared("-simulate", `${file}_0_0`, given);
+  if (file !== undefined) await prepared("-simulate", given, walkFiles(file));
   // In TLC, a depth of -1 means no limit.
   const depth = run.given.get("-depth")?.[0] === "-1" ? 2 ** 31 - 1 : (numberOf(run, "-depth") ?? 100);
   return { count: Number(count ?? Number.POSITIVE_INFINITY), depth, seed, file };
+}
+
+/** Returns the first file of `-simulate file=PREFIX`, and the existing files that later walks may replace. */
+function walkFiles(prefix: string): string[] {
+  const first = `${prefix}_0_0`;
+  const others = namesIn(dirname(first)).filter(
+    (name) => name.replace(/_\d+_\d+$/, "_0_0") === basename(first),
+  );
+  return [first, ...others.map((name) => join(dirname(first), name))];
 }
 
 /** Converts dscheck's exit code to TLC's. They differ for an error in an initial state, and for some stopped runs. */
@@ -207,7 +219,7 @@ async function dumpOf(run: TlcRun, given: CommandArguments): Promise<Dump | unde
   );
   if (other !== undefined) throw wrongFlag(`-dump with ${other} is not supported; remove ${other}`);
   const suffix = dot === null ? ".dump" : ".dot";
-  const { file } = await prepared("-dump", name.endsWith(suffix) ? name : name + suffix, given);
+  const { file } = await prepared("-dump", given, [name.endsWith(suffix) ? name : name + suffix]);
   return { file, dot };
 }
 
@@ -217,7 +229,7 @@ async function traceWriter(run: TlcRun, given: CommandArguments): Promise<(check
   for (const [format, file] of run.traces) {
     if (!/^(json|tla)$/i.test(format))
       throw wrongFlag(`-dumpTrace ${format} is not supported; use json or tla`);
-    targets.push(await prepared(/json/i.test(format) ? "-dumpTrace" : TLA_TRACE, file, given));
+    targets.push(await prepared(/json/i.test(format) ? "-dumpTrace" : TLA_TRACE, given, [file]));
   }
   return (checked) => {
     const [first] = checked.result.violations;
@@ -231,13 +243,16 @@ async function traceWriter(run: TlcRun, given: CommandArguments): Promise<(check
   };
 }
 
-/** Checks the path that a flag writes to, and creates its directory, as TLC does. */
-async function prepared(flag: string, file: string, given: CommandArguments): Promise<Target> {
+/** Checks the paths that a flag writes to, and creates their directory, as TLC does. Returns the first. */
+async function prepared(flag: string, given: CommandArguments, files: readonly string[]): Promise<Target> {
+  const [file] = files;
   if (statOf(file)?.isDirectory() === true)
     throw wrongFlag(`cannot write ${file}: this path is a directory; choose another path`);
-  const inputs = await inputsAtRisk(given, [file]);
-  const obstacle = reading(file, () => obstacleTo(outputOf(flag, file, inputs)));
-  if (obstacle !== null) throw wrongFlag(`${flag} ${file}: ${refusalOf(obstacle)}`);
+  const inputs = await inputsAtRisk(given, files);
+  for (const one of files) {
+    const obstacle = reading(one, () => obstacleTo(outputOf(flag, one, inputs)));
+    if (obstacle !== null) throw wrongFlag(`${flag} ${one}: ${refusalOf(obstacle)}`);
+  }
   attempt(`cannot write ${file}`, () => makeDirectory(dirname(file)));
   return { kind: flag, file, inputs };
 }

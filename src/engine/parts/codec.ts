@@ -89,11 +89,11 @@ export class Codec {
   }
 
   /** Returns the canonical bytes of a value. Throws a ValueError with the path of any unsupported value in it. */
-  encode(value: unknown, naming: IdNumbering | null = null): Uint8Array {
+  encode(value: unknown, naming: IdNumbering | null = null, outerLevels = 0): Uint8Array {
     // This call can be nested: encoding a proxy reads its content, and that read may call `encode` for a key.
-    if (this.#isWriting) return new Codec(this.#sets).encode(value, naming);
+    if (this.#isWriting) return new Codec(this.#sets).encode(value, naming, outerLevels);
     this.#length = 0;
-    this.#nesting = 0;
+    this.#nesting = outerLevels;
     this.#naming = naming;
     this.#isWriting = true;
     try {

@@ -76,10 +76,10 @@ export class PartValues extends PartTable {
       : stored.primitives.get(value);
   }
 
-  #internValue(stored: StoredKind, value: unknown): number {
+  #internValue(stored: StoredKind, value: unknown, outerLevels = 0): number {
     const known = this.#knownId(stored, value);
     if (known !== undefined) return known;
-    const id = this.internBytes(stored, this.codec.encode(value));
+    const id = this.internBytes(stored, this.codec.encode(value, null, outerLevels));
     if (isSmall(value) && stored.primitives.size < PRIMITIVES_MAX) stored.primitives.set(value, id);
     return id;
   }
@@ -157,7 +157,8 @@ export class PartValues extends PartTable {
 
   internField(members: StoredKind, field: string, value: unknown): number {
     try {
-      return this.#internValue(members, value);
+      // The record counts towards the limit on nesting, because a trace encodes it whole.
+      return this.#internValue(members, value, 1);
     } catch (error) {
       throw atPath(field, error);
     }

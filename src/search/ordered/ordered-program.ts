@@ -38,10 +38,8 @@ export function orderOf({ frontEnd }: Model, task: WorkerTask | undefined): Orde
 }
 
 export function orderedOptions(model: Model, options: SearchOptions): Omit<OrderedOptions, "mustStop"> {
-  const dump = options.task?.name === "ordered" ? options.task.dump : undefined;
   return {
     properties: model.checkedProperties(options.properties),
-    dump: dump && { ...dump, open: dumpFile },
     deadlock: options.deadlock && model.frontEnd!.checksDeadlock,
     isDepthFirst: isDepthFirst(options),
     keepGoing: options.keepGoing,
@@ -76,7 +74,11 @@ export function searchInOrder(engine: Engine, options: SearchOptions): OrderedRe
     }
     return control[CONTROL.interrupt] !== STOP.none;
   };
-  return reportOf(engine, options, search({ ...orderedOptions(model, options), mustStop }));
+  const unwritten = new Set<string>();
+  const asked = options.task?.name === "ordered" ? options.task.dump : undefined;
+  const dump = asked && { ...asked, open: (file: string) => dumpFile(file, (why) => unwritten.add(why)) };
+  const report = reportOf(engine, options, search({ ...orderedOptions(model, options), dump, mustStop }));
+  return { ...report, outcomes: { ...report.outcomes, unwritten: [...unwritten] } };
 }
 
 export function reportOf(engine: Engine, options: SearchOptions, found: OrderedResult): OrderedReport {

@@ -3,6 +3,7 @@ import type { Engine } from "../../engine/engine.ts";
 import type { Violation } from "../../engine/step/trace.ts";
 import { mute } from "../../sanitizer/patches/spec-console.ts";
 import { configured, type WalkerResults, type Walks } from "../../spec/model/ordered.ts";
+import { StorageError } from "../disk/storage.ts";
 import type { SearchOptions } from "../options.ts";
 import { dumpFile } from "./dump-file.ts";
 import { type OrderedReport, orderedOptions, reportOf } from "./ordered-program.ts";
@@ -44,7 +45,7 @@ export async function walkInTeam(
     ...orderedOptions(model, options),
     walks,
     team,
-    open: (file) => dumpFile(file, "-simulate file="),
+    open: (file) => dumpFile(file, failWith),
   });
   mute(false);
   while (walker.advance()) await outputSent();
@@ -53,6 +54,11 @@ export async function walkInTeam(
   const walked = walker.walked();
   send({ worker, walked, violations: walked.result.findings.map(plainViolationOf) });
   return worker === 0 ? reportOf(engine, options, walker.merge(await receive())) : null;
+}
+
+/** A simulation may be endless, so the error cannot wait for its verdict. */
+function failWith(message: string): never {
+  throw new StorageError(message);
 }
 
 /** A thread keeps its output in memory until its event loop runs, so an endless simulation must pause for it. */

@@ -11,7 +11,7 @@
  */
 import { Map as ImmutableMap, is, List } from "immutable";
 import type { SourceLocation } from "../call-site.ts";
-import { RuleError } from "../errors.ts";
+import { RuleError, SpecError } from "../errors.ts";
 import {
   addsCopy,
   type FifoRules,
@@ -23,6 +23,7 @@ import {
 } from "../networks.ts";
 import { type Id, type IdSet, indexOfId, isId, membersOf, nameOfId } from "../values/ids.ts";
 import { show } from "../values/show.ts";
+import { grouped } from "../values/sizes.ts";
 import type { Ignoring } from "./ignoring.ts";
 
 export type Role = "cell" | "perNode" | "budget" | "history" | "mailbox" | "channel";
@@ -80,6 +81,9 @@ export interface ChangeEvent {
   readonly change: number;
   readonly given: unknown;
 }
+
+/** A network of 2,048 nodes has so many links. A larger list of slots would fill the memory before any search. */
+const SLOTS_MAX = 2 ** 22;
 
 export class StateVariable {
   readonly name: string;
@@ -140,6 +144,10 @@ export class StateVariable {
     this.ordinal = ordinal;
     this.firstSlot = firstSlot;
     this.slotCount = options.owners.reduce((n, set) => n * set.size, 1);
+    if (this.slotCount > SLOTS_MAX)
+      throw new SpecError(
+        `${this.name} has ${grouped(this.slotCount)} values per state, for ${options.owners.map(({ size }) => grouped(size)).join(" x ")} nodes, and the limit is ${grouped(SLOTS_MAX)}; use fewer nodes (about 180 at most with a network)`,
+      );
     this.slots = Array.from({ length: this.slotCount }, (_, offset) => firstSlot + offset);
     this.initial = options.initial;
     const { persistent } = options;

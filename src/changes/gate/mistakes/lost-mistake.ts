@@ -4,7 +4,7 @@ import { Store } from "../../../base/files/store.ts";
 import { displayPath, pathInside, realPath, slashed } from "../../../base/os/paths.ts";
 import { shellCommand, shellWord } from "../../../base/os/shell.ts";
 import { listed } from "../../../base/text/layout.ts";
-import { attempt } from "../../../check/command-line/files.ts";
+import { tryWriting } from "../../../check/command-line/unwritten.ts";
 import { hashOf } from "../../../check/load/content-hash.ts";
 import { mapFiles } from "../../../check/options/tla-files.ts";
 import { type LostMistake, MISTAKE, type OutlineChange } from "../../diff/outline/change.ts";
@@ -115,7 +115,7 @@ function writePatch({ run }: MutantTrial, placed: PlacedMutant, root: string): s
   const patch = patchOf(placed, pathInRepository(placed.path, root));
   const store = new Store(join(reportDirectory, "mistakes"), /^[0-9a-f]{8}\.patch$/);
   const file = store.pathOf(`${hashOf(patch).slice(0, 8)}.patch`);
-  attempt(`cannot write reports to ${displayPath(reportDirectory)}`, () => {
+  tryWriting(`cannot write reports to ${displayPath(reportDirectory)}`, () => {
     store.prepare();
     store.write(basename(file), patch);
   });

@@ -11,7 +11,12 @@ import {
 } from "../../../changes/diff/reductions/reductions-report.ts";
 import type { CommandArguments } from "../../../check/command-line/arguments.ts";
 import { notePolicyIn, resources } from "../../../check/command-line/raw-options.ts";
-import { expectKinds, reportTargets, writeTexts } from "../../../check/command-line/report-files.ts";
+import {
+  emptyReports,
+  expectKinds,
+  reportTargets,
+  writeTexts,
+} from "../../../check/command-line/report-files.ts";
 import { jsonText, paint, print, width } from "../../../check/command-line/terminal.ts";
 import { policyFor, withNotes } from "../../../check/notes/conclude.ts";
 import { LIMITED_REPORTS } from "../../../check/options/option-table.ts";
@@ -36,6 +41,7 @@ export async function reductionsCommand(
 ): Promise<number> {
   const targets = await reportTargets(given);
   expectKinds(targets, LIMITED_REPORTS.diff, "diff");
+  emptyReports(targets);
   const notePolicy = notePolicyIn(given);
   interruptible();
   const thread = versionThread(source, { notePolicy }, source.name);
