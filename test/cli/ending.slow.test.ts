@@ -117,7 +117,7 @@ test("what a spec prints goes to standard error, so that standard output is the 
 test("a temporary directory that cannot be written to", () => {
   const { code, stderr } = inNewProcess([DIE_HARD], ROOT, { TMPDIR: join(scratch.directory, "none") });
   expect(stderr).toMatch(
-    /^dscheck: cannot create a temporary directory in [^\n]+; set TMPDIR to a writable directory\n$/,
+    /^dscheck: cannot create a temporary directory in [^\n]+; set TMPDIR to a writable directory with free space\n$/,
   );
   expect(code).toBe(153);
 });

@@ -8,7 +8,7 @@ import { PartStore } from "../../src/engine/parts/part-store.ts";
 import { STOP } from "../../src/engine/stop.ts";
 import { headerOf, SCRATCH_WORDS, type SharedMemory } from "../../src/engine/store/memory.ts";
 import { ScalarsetMembers } from "../../src/engine/symmetry/permutation.ts";
-import type { Addressed, Model, ModelValue } from "../../src/index.ts";
+import { type Addressed, type Model, type ModelValue, value } from "../../src/index.ts";
 import { Model as EmptyModel } from "../../src/spec/model/model.ts";
 import { expectAgreement } from "../support/agreement.ts";
 import { explore, memoryFor, modelOf } from "../support/engine.ts";
@@ -366,6 +366,18 @@ describe("a value", () => {
 
   test("may be nested 1,000 levels deep", () => {
     expect(explore(nested(1000)).violations).toMatchObject([{ property: "Empty" }]);
+  });
+
+  test("counts its outermost record, whose fields are stored apart", () => {
+    const chain = (levels: number) =>
+      modelOf((m) => {
+        const box = m.cell<unknown>("box", null);
+        const filled = () => range(levels).reduce<unknown>((inner) => value({ inner }), null);
+        m.action("Fill", {}, (s) => (s.get(box) === null ? s.set(box, filled()) : undefined));
+        m.invariant("Empty", (s) => s.get(box) === null);
+      });
+    expect(explore(chain(1000)).violations).toMatchObject([{ property: "Empty" }]);
+    expect(() => explore(chain(1001))).toThrow("action Fill: box is nested more than 1000 levels deep");
   });
 
   test("that is nested deeper is refused", () => {

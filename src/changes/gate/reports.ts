@@ -17,10 +17,9 @@ import {
 import { displayPath, pathInside, realPath, slashed } from "../../base/os/paths.ts";
 import { attempt } from "../../check/command-line/files.ts";
 import { expectWritable, outputOf, saveOutput } from "../../check/command-line/output-files.ts";
-import { categoryOfEnvironment, specFrom } from "../../check/command-line/report-files.ts";
+import { categoryOfEnvironment, filesOf } from "../../check/command-line/report-files.ts";
 import { jsonText, warn } from "../../check/command-line/terminal.ts";
-import { noteUnwritten, tryWriting } from "../../check/command-line/unwritten.ts";
-import { REPORT_KINDS, reportFiles } from "../../report/formats/kinds.ts";
+import { tryWriting } from "../../check/command-line/unwritten.ts";
 import { GITHUB_SUMMARY_BYTES_MAX, SUMMARY_BYTES_MAX } from "../../report/formats/page-size.ts";
 import { tracesOf } from "../../report/text/findings.ts";
 import type { CiReport } from "./config.ts";
@@ -92,12 +91,8 @@ export async function writeReports(
   for (const { index, input } of rows) {
     if (input === null || tracesOf(input.result).length === 0) continue;
     const start = join(directory, "traces", `${index + 1}-${input.run.spec.replaceAll(/[^\w.-]+/g, "-")}`);
-    for (const [kind, ending] of TRACE_FILES.filter(([kind]) => reports.includes(kind))) {
-      const traces = await reportFiles(REPORT_KINDS[kind], start + ending, input, specFrom(input)).catch(
-        (error) => noteUnwritten(`cannot write the report ${displayPath(start + ending)}`, error),
-      );
-      for (const { file, text } of traces ?? []) add(index, kind, file, text);
-    }
+    for (const [kind, ending] of TRACE_FILES.filter(([kind]) => reports.includes(kind)))
+      for (const { file, text } of await filesOf(kind, start + ending, input)) add(index, kind, file, text);
   }
   for (const file of listedIn(directory).filter(hasContent).map(displayPath))
     if (!files.some((written) => written.file === file))

@@ -4,7 +4,7 @@
  */
 
 import { dirname, relative, resolve } from "node:path";
-import { wrongOption } from "../../base/errors.ts";
+import { orElse, wrongOption } from "../../base/errors.ts";
 import { hasContent, type Output, removeReport } from "../../base/files/outputs.ts";
 import { isSamePath, slashed } from "../../base/os/paths.ts";
 import { statOf } from "../../base/os/stat.ts";
@@ -79,11 +79,19 @@ export function expectKinds(targets: readonly Target[], kinds: readonly string[]
       );
 }
 
-/** For a command that writes no report if it fails. Its earlier reports could then be mistaken for its result. */
-export function emptyReports(targets: readonly Target[]): void {
-  for (const target of targets)
-    if (target.file !== STANDARD_OUTPUT && hasContent(target.file))
-      writeReport(target, { file: target.file, text: "" });
+/** For a command that writes no report if it fails. Empties its earlier reports, which could be mistaken for its result. */
+export async function emptiedTargets(
+  given: CommandArguments,
+  kinds: readonly string[],
+  command: string,
+): Promise<Target[]> {
+  const targets = await reportTargets(given);
+  expectKinds(targets, kinds, command);
+  writeTexts(
+    targets.filter(({ file }) => hasContent(file)),
+    () => "",
+  );
+  return targets;
 }
 
 function standardOutput(kind: string, of: "run" | "trace", values: CommandArguments["values"]): Target {
@@ -104,19 +112,27 @@ export async function writeReports(
   given: ReportInput,
   announce = onTerminal,
 ): Promise<string> {
-  if (targets.length === 0) return "";
-  const { REPORT_KINDS, reportFiles } = await import("../../report/formats/kinds.ts");
   const input = inEnvironment(given);
   let printed = "";
-  for (const target of targets.map((one) => withDataFiles(one, input))) {
-    const files = await reportFiles(REPORT_KINDS[target.kind], target.file, input, specFrom(input)).catch(
-      (error) => noteUnwritten(`cannot write the report ${target.file}`, error),
-    );
-    for (const written of files ?? [])
+  for (const target of targets.map((one) => withDataFiles(one, input)))
+    for (const written of await filesOf(target.kind, target.file, input))
       if (target.file === STANDARD_OUTPUT) printed += written.text ?? "";
       else writeReport(target, written, announce);
-  }
   return printed;
+}
+
+/** Returns the files of a report; none if it cannot be formatted, for example because it is too long for a string. */
+export async function filesOf(
+  kind: string,
+  file: string,
+  input: ReportInput,
+  earlier = 0,
+): Promise<ReportFile[]> {
+  const { REPORT_KINDS, reportFiles } = await import("../../report/formats/kinds.ts");
+  return reportFiles(REPORT_KINDS[kind], file, input, specFrom(input), earlier).catch((error) => {
+    noteUnwritten(`cannot write the report ${file}`, error);
+    return [];
+  });
 }
 
 /** A TLA+ spec may compute the names of its data files, so some inputs are known only after the search. */
@@ -167,7 +183,8 @@ function onTerminal(sentence: string): void {
 export function writeReport(target: Target, { file, text }: ReportFile, announce = onTerminal): void {
   const { kind, inputs, hasWalks } = target;
   const output = outputOf(kind, file, inputs);
-  tryWriting(`cannot write the report ${file}`, () => {
+  const kept = orElse(() => hasContent(file), false) ? ", so it is still that of an earlier run" : "";
+  tryWriting(`cannot write the report ${file}${kept}`, () => {
     if (text !== null) {
       const saved = saveOutput(output, text);
       if (text !== "") announce(`Wrote the ${kind} report to ${saved}`);

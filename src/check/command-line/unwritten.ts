@@ -7,9 +7,8 @@ import { EXIT, UserError } from "../../base/errors.ts";
 export const unwritten: UserError[] = [];
 
 /** Records that a write has failed. The message starts with `failure`. */
-export function noteUnwritten(failure: string, error: unknown): null {
+export function noteUnwritten(failure: string, error: unknown): void {
   unwritten.push(new UserError(EXIT.system, `${failure}: ${(error as Error).message}`));
-  return null;
 }
 
 /** Returns the result of `write`; null if it throws. */
@@ -17,6 +16,7 @@ export function tryWriting<Result>(failure: string, write: () => Result): Result
   try {
     return write();
   } catch (error) {
-    return noteUnwritten(failure, error);
+    noteUnwritten(failure, error);
+    return null;
   }
 }

@@ -4,8 +4,8 @@
  */
 
 import {
+  filesOf,
   inEnvironment,
-  specFrom,
   type Target,
   writeReport,
   writeTexts,
@@ -45,7 +45,7 @@ async function writeTraces(target: Target, searches: readonly ReportInput[]): Pr
   if (failing.length === 0) writeReport(target, { file, text: null });
   let count = 0;
   for (const search of failing) {
-    const files = await reportFiles(REPORT_KINDS[kind], file, search, specFrom(search), count);
+    const files = await filesOf(kind, file, search, count);
     for (const written of files) writeReport(target, written);
     count += files.length;
   }

@@ -42,10 +42,11 @@ export async function checkWithWalks(
   const ofWalks = targets.filter(({ hasWalks }) => hasWalks);
   const written = await reportingFailure(given, targets, () => writeWalks(given, ofWalks));
   const { report } = await simulate((options) => withTimeLeft(options, secondsSince(began)));
-  if (!("message" in written) || written.code === EXIT.system) return report.exitCode;
+  if (!("message" in written)) return report.exitCode;
+  if (written.code === EXIT.system) unwritten.push(new UserError(written.code, written.message));
   // These walks are not those of the simulation, so only they may have met the failure.
-  if (report.violations.length === 0) throw new UserError(written.code, written.message);
-  warn("the spec fails, so no walk was written");
+  else if (report.violations.length === 0) throw new UserError(written.code, written.message);
+  else warn("the spec fails, so no walk was written");
   return report.exitCode;
 }
 
@@ -97,10 +98,7 @@ async function writeInThread(
     return await thread.call("writeWalks", request, targets, tally.memory);
   } catch (error) {
     await close(tally);
-    if (error instanceof UserError && error.code === EXIT.system) {
-      unwritten.push(error);
-      return error;
-    }
+    if (error instanceof UserError && error.code === EXIT.system) return error;
     if (!(error instanceof UserError && (error instanceof LimitError || interrupted.aborted))) throw error;
     const remedy = error instanceof LimitError ? REMEDIES[error.by] : "";
     throw new UserError(

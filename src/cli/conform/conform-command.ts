@@ -12,9 +12,7 @@ import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { commandOptions, givenWords } from "../../check/command-line/raw-options.ts";
 import {
   categoryOfEnvironment,
-  emptyReports,
-  expectKinds,
-  reportTargets,
+  emptiedTargets,
   sourceRoot,
   type Target,
   writeTexts,
@@ -99,14 +97,9 @@ function logFiles({ specs }: CommandArguments): readonly string[] {
   return files;
 }
 
-async function targetsOf(given: CommandArguments, map: string): Promise<Target[]> {
-  const targets = await reportTargets({
-    ...given,
-    specs: [...given.specs.map((file) => (file === STANDARD_INPUT ? "/dev/stdin" : file)), map],
-  });
-  expectKinds(targets, LIMITED_REPORTS.conform, "conform");
-  emptyReports(targets);
-  return targets;
+function targetsOf(given: CommandArguments, map: string): Promise<Target[]> {
+  const specs = [...given.specs.map((file) => (file === STANDARD_INPUT ? "/dev/stdin" : file)), map];
+  return emptiedTargets({ ...given, specs }, LIMITED_REPORTS.conform, "conform");
 }
 
 async function setupOf(

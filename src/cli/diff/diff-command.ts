@@ -22,12 +22,7 @@ import type { ObservedItems } from "../../changes/diff/observation.ts";
 import { specAtRevision } from "../../changes/revisions/old-spec.ts";
 import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { notePolicyIn, resources } from "../../check/command-line/raw-options.ts";
-import {
-  emptyReports,
-  expectKinds,
-  reportTargets,
-  writeTexts,
-} from "../../check/command-line/report-files.ts";
+import { emptiedTargets, writeTexts } from "../../check/command-line/report-files.ts";
 import { jsonText, paint, print, width } from "../../check/command-line/terminal.ts";
 import { specPath } from "../../check/load/spec-path.ts";
 import { policyFor, withNotes } from "../../check/notes/conclude.ts";
@@ -59,9 +54,7 @@ export async function diffCommand(given: CommandArguments, json: boolean): Promi
       limitOf(given, "max-states", STATES_MAX),
     );
   }
-  const targets = await reportTargets(given);
-  expectKinds(targets, LIMITED_REPORTS.diff, "diff");
-  emptyReports(targets);
+  const targets = await emptiedTargets(given, LIMITED_REPORTS.diff, "diff");
   const observation = parseObservation(given.values.get("observe") ?? []);
   const limits = {
     states: limitOf(given, "max-states", STATES_MAX),

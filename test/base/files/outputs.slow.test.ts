@@ -3,8 +3,9 @@ import { spawnSync } from "node:child_process";
 import { existsSync, linkSync, lstatSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { isReport } from "../../../src/base/files/authorship.ts";
+import { provenSyntax } from "../../../src/base/files/authorship.ts";
 import { REPORT_KINDS } from "../../../src/report/formats/kinds.ts";
+import { SHIVIZ_EXPRESSION } from "../../../src/report/formats/shiviz.ts";
 import { BINARY, ROOT } from "../../cli/binary.ts";
 import { IS_WINDOWS } from "../../support/platform.ts";
 import { counterText, MINE, Project } from "./project.ts";
@@ -21,6 +22,7 @@ const tla = (definitions = "", modules = ""): Record<string, string> => ({
 });
 
 const TEXT_REPORT = "counter  counter.ts\n\nVerdict   HOLDS\n";
+const UNPROVEN = "a file that is yours, was edited, or is from an older dscheck";
 
 function expectRefusal(project: Project, line: string, file: string, obstacle: string): void {
   const before = project.read(file);
@@ -40,18 +42,29 @@ describe("a file of the user stays, and the command is refused", () => {
     ["counter.ts --set max=3 --report itf=notes", "notes", `My notes\n${TEXT_REPORT}`],
     ["counter.ts --set max=3 --report itf=notes", "notes", `To do:\n  - ask\n${TEXT_REPORT}`],
     ["counter.ts --report text=notes", "notes", `${TEXT_REPORT}My notes\n${TEXT_REPORT}`],
+    ["counter.ts --report html=FAQ.md", "FAQ.md", "```sh\nnpx dscheck\n```\n\n```\nVerdict   HOLDS\n```\n"],
+    ["counter.ts --report text=notes", "notes", TEXT_REPORT],
+    ["counter.ts --report json=old.json", "old.json", '{ "dscheck": "1.0.0", "schemaVersion": 1 }\n'],
+    [
+      "counter.ts --set max=3 --report shiviz=real.log",
+      "real.log",
+      `${SHIVIZ_EXPRESSION}\n\nstart\na {"a":1}\n`,
+    ],
+    [
+      "counter.ts --set max=3 --report mermaid=a.mmd",
+      "a.mmd",
+      "sequenceDiagram\n  participant p0 as Leader\n",
+    ],
+    ["counter.ts --simulate --walks 2 --report script=t.jsonl", "t-walk-20.jsonl", MINE],
+    ["tlc -dump states Up", "states.dump", "State 1:\nx = 0\n\n"],
+    ["tlc -simulate num=9,file=walk Up", "walk_0_7", MINE],
     ["--dump-graph other.ts counter.ts", "other.ts", counterText()],
     ["diff counter.ts counter.ts --report text=notes", "notes", MINE],
     ["tlc -dump dot mine Up", "mine.dot", "digraph mine {}\n"],
     ["tlc -dumpTrace json mine.json Up", "mine.json", "{}\n"],
     ["tlc -simulate num=1,file=walk Up", "walk_0_0", MINE],
   ])("%s", (line, file, text) => {
-    expectRefusal(
-      new Project({ ...tla(), [file]: text }),
-      line,
-      file,
-      "a file that is not a report of dscheck",
-    );
+    expectRefusal(new Project({ ...tla(), [file]: text }), line, file, UNPROVEN);
   });
 
   test.each([
@@ -60,12 +73,7 @@ describe("a file of the user stays, and the command is refused", () => {
     ["counter.ts --report scenario=mine.yaml", "mine.yaml"],
     ["tlc -dumpTrace tla Mine.tla Up", "Mine.tla"],
   ])("%s", (line, file) => {
-    expectRefusal(
-      new Project({ ...tla(), [file]: MINE }),
-      line,
-      file,
-      "a file without a checksum of dscheck",
-    );
+    expectRefusal(new Project({ ...tla(), [file]: MINE }), line, file, UNPROVEN);
   });
 
   test("the repl refuses to save over it, and may save twice to its own file", () => {
@@ -76,8 +84,33 @@ describe("a file of the user stays, and the command is refused", () => {
       input,
       encoding: "utf8",
     });
-    expect(stderr).toContain("save mine.yaml: dscheck would overwrite a file without a checksum");
+    expect(stderr).toContain(`save mine.yaml: dscheck would overwrite ${UNPROVEN}`);
     expect([project.read("mine.yaml"), project.read("own.yaml").match(/- Add/g)?.length]).toEqual([MINE, 2]);
+  });
+});
+
+describe("an edited report stays", () => {
+  test("whatever its kind, also if the check then passes", { tags: "costly" }, () => {
+    const project = new Project();
+    project.run(`counter.ts ${ALL_REPORTS}`);
+    for (const kind of [...Object.keys(REPORT_KINDS), "dot"]) {
+      const file = `out.${kind}`;
+      project.write(file, `X${project.read(file).slice(1)}`);
+      const option = kind === "dot" ? `--dump-graph ${file}` : reports([kind]);
+      expectRefusal(project, `counter.ts --set max=3 ${option}`, file, UNPROVEN);
+    }
+  });
+
+  test.each([
+    ["json", 2, ["out", "out-new"]],
+    ["itf", 3, ["out"]],
+  ])("%s, if the edit comes during the search", (kind, max, names) => {
+    const project = new Project();
+    project.run(`counter.ts ${reports([kind]).replace(`.${kind}`, "")}`);
+    const edit = 'import { appendFileSync } from "node:fs";\nappendFileSync("ou" + "t", "mine");';
+    project.write("counter.ts", counterText({ before: edit }));
+    expect(project.run(`counter.ts --set max=${max} --report ${kind}=out`).stderr).toContain("stays");
+    expect([project.names().slice(1), project.read("out").endsWith("mine")]).toEqual([names, true]);
   });
 });
 
@@ -159,8 +192,8 @@ describe("a scenario or a test", () => {
     project.run(`counter.ts ${SOURCES}`);
     expect(project.run(`counter.ts --set max=1 ${SOURCES}`).code).toBe(12);
     expect(project.read("bug.yaml")).toContain("max: 1");
-    expectRefusal(project, "counter.ts --report json=bug.yaml", "bug.yaml", "a file that is not a report");
-    expectRefusal(project, "counter.ts --report vitest=bug.yaml", "bug.yaml", "a file without a checksum");
+    expectRefusal(project, "counter.ts --report json=bug.yaml", "bug.yaml", "a scenario, a test");
+    expectRefusal(project, "counter.ts --report vitest=bug.yaml", "bug.yaml", "a scenario, a test");
   });
 
   test.each([
@@ -170,7 +203,7 @@ describe("a scenario or a test", () => {
     const project = new Project();
     project.run("counter.ts --report vitest=bug.test.ts");
     project.write("bug.test.ts", edit(project.read("bug.test.ts")));
-    expectRefusal(project, "counter.ts --report vitest=bug.test.ts", "bug.test.ts", "a file that was edited");
+    expectRefusal(project, "counter.ts --report vitest=bug.test.ts", "bug.test.ts", UNPROVEN);
   });
 
   test("gets another name if the user's file has its number", () => {
@@ -218,14 +251,23 @@ describe("a command replaces its own files", () => {
     const project = new Project();
     project.run(`${line.replaceAll(/(?=specs\/|test\/)/g, ROOT)} ${REPORTS_OF_DIFF}`);
     expect(project.read("out.text")).not.toContain("FAILED");
-    expect(["text", "json", "markdown"].filter((kind) => !isReport(project.path(`out.${kind}`)))).toEqual([]);
+    expect(["text", "json", "markdown"].filter((kind) => !provenSyntax(project.path(`out.${kind}`)))).toEqual(
+      [],
+    );
   });
 
-  test("a long report is recognized by its ends", () => {
-    const project = new Project({
-      long: `counter  counter.ts\n${"  step\n".repeat(400_000)}Verdict   HOLDS: all.\n`,
-    });
-    expect(isReport(project.path("long"))).toBe(true);
+  test("an empty file gets a report, and any unedited report replaces another", () => {
+    const project = new Project({ out: "" });
+    for (const kind of ["json", "html", "mermaid", "scenario"])
+      expect(project.run(`counter.ts --report ${kind}=out`)).toMatchObject({ code: 12, stderr: "" });
+  });
+
+  test.skipIf(IS_WINDOWS)("a pipe gets no checksum", () => {
+    const script = '"$0" "$1" counter.ts --workers 1 --report junit=/dev/fd/3 3>&1 >/dev/null | cat';
+    const options = { cwd: new Project().directory, encoding: "utf8" } as const;
+    expect(spawnSync("sh", ["-c", script, process.execPath, BINARY], options).stdout).toMatch(
+      /<\/testsuites>\n$/,
+    );
   });
 
   test.skipIf(IS_WINDOWS)("a pass removes an earlier trace, but no link or device", () => {
@@ -248,7 +290,7 @@ describe("a command replaces its own files", () => {
   });
 
   test("all earlier walks are removed, also after a gap, but no other file", () => {
-    const project = new Project({ "t-walk-20.jsonl": MINE, "t-walk-notes.jsonl": MINE });
+    const project = new Project({ "t-walk-notes.jsonl": MINE });
     const walks = (count: number) =>
       project.run(
         `counter.ts --set max=3 --simulate --max-states 9 --walks ${count} --report script=t.jsonl`,
@@ -256,9 +298,7 @@ describe("a command replaces its own files", () => {
     walks(8);
     rmSync(project.path("t-walk-4.jsonl"));
     walks(2);
-    const left = ["1", "2", "20", "notes"].map((number) => `t-walk-${number}.jsonl`);
+    const left = ["1", "2", "notes"].map((number) => `t-walk-${number}.jsonl`);
     expect(project.names()).toEqual(["counter.ts", ...left]);
-    expect(walks(20).stderr).toContain("t-walk-20.jsonl: dscheck would overwrite");
-    expect(project.read("t-walk-20.jsonl")).toBe(MINE);
   });
 });

@@ -1,9 +1,10 @@
 /** The directories in which dscheck keeps files beside the user's: checkpoints, and the reports and cache of `ci`. */
-import { readdirSync, statSync, utimesSync } from "node:fs";
+import { readdirSync, statSync, symlinkSync, utimesSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { Store } from "../../../src/base/files/store.ts";
 import { hashOf } from "../../../src/check/load/content-hash.ts";
 import { manifestText, readManifest } from "../../../src/search/checkpoint/checkpoint-file.ts";
+import { IS_WINDOWS } from "../../support/platform.ts";
 import { counterText, MINE, Project } from "./project.ts";
 
 const STOPPED = "counter.ts --set max=3 --checkpoint data --max-states 2";
@@ -67,6 +68,32 @@ describe("the reports of ci", () => {
       "dscheck: dscheck-report/traces/1-counter.yaml is from an earlier run, and stays until you remove it\n";
     for (const stderr of [told, ""]) expect(project.run("ci --no-cache")).toMatchObject({ code: 0, stderr });
     expect(project.names("dscheck-report/traces")).toEqual(["1-counter.yaml"]);
+  });
+
+  test("need no checksum in dscheck-report, but an edited scenario stays", () => {
+    const old = ["summary.md", "traces/1-counter.html", "traces/2-gone.html", "traces/1-counter.yaml"];
+    const project = new Project({
+      "dscheck.config.ts": config(CHECKS),
+      "dscheck-report/files.json": JSON.stringify(old),
+      ...Object.fromEntries(old.map((name) => [`dscheck-report/${name}`, MINE])),
+    });
+    expect(project.run("ci --no-cache").code).toBe(1);
+    expect(project.names("dscheck-report/traces")).toEqual(
+      ["-new.yaml", ".html", ".itf.json", ".yaml"].map((ending) => `1-counter${ending}`),
+    );
+    expect(project.read("dscheck-report/summary.md")).toContain("# dscheck: ");
+    expect(project.read("dscheck-report/traces/1-counter.yaml")).toBe(MINE);
+  });
+
+  test.skipIf(IS_WINDOWS)("do not replace the target of a link that leaves dscheck-report", () => {
+    const project = new Project({ "dscheck.config.ts": config(CHECKS), "dscheck-report/a": "", notes: MINE });
+    symlinkSync("../notes", project.path("dscheck-report/summary.md"));
+    expect([project.run("ci --no-cache").code, project.read("notes")]).toEqual([151, MINE]);
+  });
+
+  test("replace those of the last run in a directory that the user names", () => {
+    const project = new Project({ "dscheck.config.ts": config(`${CHECKS}, reportDirectory: "."`) });
+    for (const _ of [1, 2]) expect(project.run("ci --no-cache")).toMatchObject({ code: 1, stderr: "" });
   });
 
   test.each([

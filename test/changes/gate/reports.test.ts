@@ -19,7 +19,7 @@ test("the summary leaves room for what the step has written there before", () =>
       rows,
       [],
       "dscheck-report",
-      { end: "none ran", change: null },
+      { end: "none ran", change: null, verdict: "not-run" },
       { GITHUB_STEP_SUMMARY: summary },
     );
     expect(statSync(summary).size).toBeLessThanOrEqual(Math.max(before, 1024 * 1024));
@@ -38,6 +38,12 @@ test.each<[string, Partial<SearchResult>, boolean]>([
 ])("the output says whether a failed check that %s is complete", (_, changes, isComplete) => {
   const output = scratch.write("output.txt", "");
   const row = ciRow(0, reportInput(result(changes)), { good: false });
-  reportToGithub([row], [], "dscheck-report", { end: "", change: null }, { GITHUB_OUTPUT: output });
+  reportToGithub(
+    [row],
+    [],
+    "dscheck-report",
+    { end: "", change: null, verdict: "stopped" },
+    { GITHUB_OUTPUT: output },
+  );
   expect(readFileSync(output, "utf8")).toContain(`complete=${isComplete}\n`);
 });

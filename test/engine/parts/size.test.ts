@@ -30,3 +30,9 @@ test("an action or a property may not have too many instances", () => {
   properties.invariant("Same", { i: all, j: all, k: all }, () => true);
   expect(() => refuseTooLarge(properties)).toThrow("its properties have 1,331,000 instances");
 });
+
+test("a network of 100,000 nodes is refused before its links are listed", () => {
+  expect(() => network(100_000)).toThrow(
+    /has 10,000,000,000 values per state, .* use fewer nodes \(about 180/,
+  );
+});

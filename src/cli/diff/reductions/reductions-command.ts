@@ -11,12 +11,7 @@ import {
 } from "../../../changes/diff/reductions/reductions-report.ts";
 import type { CommandArguments } from "../../../check/command-line/arguments.ts";
 import { notePolicyIn, resources } from "../../../check/command-line/raw-options.ts";
-import {
-  emptyReports,
-  expectKinds,
-  reportTargets,
-  writeTexts,
-} from "../../../check/command-line/report-files.ts";
+import { emptiedTargets, writeTexts } from "../../../check/command-line/report-files.ts";
 import { jsonText, paint, print, width } from "../../../check/command-line/terminal.ts";
 import { policyFor, withNotes } from "../../../check/notes/conclude.ts";
 import { LIMITED_REPORTS } from "../../../check/options/option-table.ts";
@@ -39,9 +34,7 @@ export async function reductionsCommand(
   source: VersionSource,
   statesMax: number,
 ): Promise<number> {
-  const targets = await reportTargets(given);
-  expectKinds(targets, LIMITED_REPORTS.diff, "diff");
-  emptyReports(targets);
+  const targets = await emptiedTargets(given, LIMITED_REPORTS.diff, "diff");
   const notePolicy = notePolicyIn(given);
   interruptible();
   const thread = versionThread(source, { notePolicy }, source.name);

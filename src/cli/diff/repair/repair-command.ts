@@ -17,12 +17,7 @@ import {
 import type { BugAndRepair, VersionUnderTest } from "../../../changes/diff/repair/subject.ts";
 import type { CommandArguments } from "../../../check/command-line/arguments.ts";
 import { notePolicyIn, rawOptions } from "../../../check/command-line/raw-options.ts";
-import {
-  emptyReports,
-  expectKinds,
-  reportTargets,
-  writeTexts,
-} from "../../../check/command-line/report-files.ts";
+import { emptiedTargets, writeTexts } from "../../../check/command-line/report-files.ts";
 import { jsonText, paint, print, width } from "../../../check/command-line/terminal.ts";
 import { policyFor, withNotes } from "../../../check/notes/conclude.ts";
 import { OptionReader } from "../../../check/options/option-reader.ts";
@@ -88,10 +83,12 @@ export async function repairCommand(
   json: boolean,
   { sources, load, traceOf }: VersionLoader,
 ): Promise<number> {
-  const targets = await reportTargets(given);
   const label = labelOf(given)!;
-  expectKinds(targets, LIMITED_REPORTS.diff, hasScenario(given) ? "diff" : `${given.command} ${label}`);
-  emptyReports(targets);
+  const targets = await emptiedTargets(
+    given,
+    LIMITED_REPORTS.diff,
+    hasScenario(given) ? "diff" : `${given.command} ${label}`,
+  );
   const sizeMax = sizeMaxIn(given);
   const key = keyIn(given);
   const options = searchOptionsIn(given);
