@@ -40,6 +40,7 @@ const LASTING = {
     "check/load/lint-bundle.ts recent",
   ],
   "it describes the thread or process": [
+    "check/command-line/unwritten.ts unwritten",
     "check/notes/note-log.ts printed",
     "check/run/process-program.ts directory",
     "check/run/process-program.ts stopping",

@@ -1,6 +1,8 @@
 /** `--minimal-faults` with reports, notes and `--strict`. */
+
 import { readFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
+import { withChecksum } from "../../../src/base/files/authorship.ts";
 import { dscheck, Scratch } from "../../cli/binary.ts";
 
 const scratch = new Scratch();
@@ -22,7 +24,7 @@ export default defineSpec({ name: "noted", parameters: { outage: faultBudget({ d
 } });`,
 );
 
-const OLD = '<?xml version="1.0"?><testsuites name="dscheck"/>';
+const OLD = withChecksum('<?xml version="1.0"?><testsuites name="dscheck"/>\n', "markup");
 
 function minimal(spec: string, faults: string, ...words: string[]) {
   return dscheck([spec, "--faults", faults, "--minimal-faults", "--workers", "1", ...words]);

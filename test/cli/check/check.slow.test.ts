@@ -1,8 +1,10 @@
 /** `dscheck check` through the real command: verdicts, exit codes, formats, reports, determinism. */
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import type { CheckReport } from "../../../src/report/formats/json.ts";
+import { withoutChecksum } from "../../support/checksum.ts";
 import { dscheck, Scratch } from "../binary.ts";
 
 const COUNTERS = "test/fixtures/counters.ts";
@@ -193,7 +195,7 @@ describe("output", () => {
     const [written, summary] = stdout.split("\n\n");
     expect(written).toBe(`Wrote the text report to ${text}\nWrote the json report to ${data}`);
     expect(summary).toMatch(/^Checked /);
-    expect(readFileSync(text, "utf8").endsWith(summary)).toBe(true);
+    expect(withoutChecksum(readFileSync(text, "utf8")).endsWith(summary)).toBe(true);
     expect(JSON.parse(readFileSync(data, "utf8"))).toMatchObject({ verdict: "holds-within" });
   });
 

@@ -1,9 +1,11 @@
 /** `dscheck diff` through the real command: what differs, what does not, limits, git, and wrong inputs. */
+
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import type { DiffReport } from "../../../src/changes/diff/behaviour-diff.ts";
+import { withoutChecksum } from "../../support/checksum.ts";
 import { cleanEnvironment, dscheck, type Ran, Scratch } from "../binary.ts";
 
 const COUNTERS = "test/fixtures/counters.ts";
@@ -188,7 +190,9 @@ describe("different versions", () => {
   test("Markdown says the same, for a comment", async () => {
     const file = join(scratch.directory, "diff.md");
     expect(diff([BROKEN, DOOR, "--report", `markdown=${file}`]).code).toBe(1);
-    await expect(stable(readFileSync(file, "utf8"))).toMatchFileSnapshot("golden/diff-door.md");
+    await expect(stable(withoutChecksum(readFileSync(file, "utf8")))).toMatchFileSnapshot(
+      "golden/diff-door.md",
+    );
   });
 
   test("the JSON document has the changes and the behaviour", () => {

@@ -1,8 +1,10 @@
 /** The command `replay`, the files that its reports write, and the function `replay()`. */
+
 import { spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
+import { withoutChecksum } from "../../support/checksum.ts";
 import { cleanEnvironment, dscheck, ROOT, runModule, Scratch } from "../binary.ts";
 
 const scratch = new Scratch();
@@ -129,7 +131,7 @@ describe("reports of a trace", () => {
         .replace(/Checksum: \w+/, "Checksum: SUM");
     await expect(written("four.yaml")).toMatchFileSnapshot(golden("four.yaml"));
     await expect(written("four.test.ts")).toMatchFileSnapshot(golden("four.test.ts.txt"));
-    await expect(written("four.jsonl")).toMatchFileSnapshot(golden("four.jsonl"));
+    await expect(withoutChecksum(written("four.jsonl"))).toMatchFileSnapshot(golden("four.jsonl"));
     expect(written("four.mmd")).toContain("sequenceDiagram");
     expect(run("replay", "out/four.yaml").stdout).toContain("Claim     violated:AtMostLimit: met");
   });

@@ -1,7 +1,9 @@
 /** `dscheck tlc`: exit codes, closing lines, files and random walks. */
+
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
+import { withoutChecksum } from "../../support/checksum.ts";
 import { dscheck, type Ran, Scratch } from "../binary.ts";
 
 const scratch = new Scratch();
@@ -36,7 +38,7 @@ function tlc(line: string, config = "INIT Init NEXT Next"): Ran {
   return dscheck(["tlc", ...line.split(" ")], scratch.directory);
 }
 
-const fileOf = (name: string): string => readFileSync(join(scratch.directory, name), "utf8");
+const fileOf = (name: string): string => withoutChecksum(readFileSync(join(scratch.directory, name), "utf8"));
 const closing = ({ stdout }: Ran): string =>
   stdout.slice(stdout.lastIndexOf("\n\n") + 2, stdout.lastIndexOf("Finished in"));
 

@@ -1,7 +1,9 @@
 /** `dscheck tlc -simulate` with several workers. */
+
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
+import { withoutChecksum } from "../../support/checksum.ts";
 import { dscheck, type Ran, Scratch } from "../binary.ts";
 
 const scratch = new Scratch();
@@ -25,7 +27,7 @@ ${definitions}
   return dscheck(`tlc -workers 2 -seed 1 -simulate ${flags} Walk`.split(" "), scratch.directory);
 }
 
-const fileOf = (name: string): string => readFileSync(join(scratch.directory, name), "utf8");
+const fileOf = (name: string): string => withoutChecksum(readFileSync(join(scratch.directory, name), "utf8"));
 
 test("each worker has its own walks, registers and files, and the postcondition sees all", () => {
   const { code, stderr } = simulate(
