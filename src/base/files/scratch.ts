@@ -41,7 +41,11 @@ export function scratchError(failure: string): UserError {
 
 /** `file` is a path or a descriptor. */
 export function appendScratch(file: string | number, text: string): void {
-  appendFileSync(file, text);
+  try {
+    appendFileSync(file, text);
+  } catch (error) {
+    throw scratchError(`cannot write a temporary file: ${(error as Error).message}`);
+  }
 }
 
 /** Returns the descriptor of a file or a named pipe. */
