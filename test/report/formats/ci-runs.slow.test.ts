@@ -1,10 +1,12 @@
 /** The reports for CI of real runs, as files, and read back by parsers of others. */
+
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { packageVersion } from "../../../src/base/os/version.ts";
 import { dscheck, ROOT, Scratch, specText } from "../../cli/binary.ts";
 import { junitSuite, sarifErrors } from "../../readers/reports.ts";
+import { withoutChecksum } from "../../support/checksum.ts";
 import { readDiagram } from "../../tools/mermaid.ts";
 
 const scratch = new Scratch();
@@ -95,7 +97,9 @@ describe.each(RUNS)("$says ($name)", ({ name, code }) => {
   test("the reports match their golden files", async () => {
     for (const kind of Object.keys(KINDS) as (keyof typeof KINDS)[])
       if (existsSync(file(name, kind)))
-        await expect(steady(written(name, kind))).toMatchFileSnapshot(`golden/ci/${name}.${KINDS[kind]}`);
+        await expect(steady(withoutChecksum(written(name, kind)))).toMatchFileSnapshot(
+          `golden/ci/${name}.${KINDS[kind]}`,
+        );
   });
 
   test("JUnit is well-formed, and its totals are those of its cases", () => {
