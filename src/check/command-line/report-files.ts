@@ -4,7 +4,7 @@
  */
 
 import { dirname, relative, resolve } from "node:path";
-import { wrongOption } from "../../base/errors.ts";
+import { orElse, wrongOption } from "../../base/errors.ts";
 import { hasContent, type Output, removeReport } from "../../base/files/outputs.ts";
 import { isSamePath, slashed } from "../../base/os/paths.ts";
 import { statOf } from "../../base/os/stat.ts";
@@ -15,9 +15,9 @@ import type { SourceRoot } from "../../report/source-root.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { pathOfRead } from "../load/data-files.ts";
 import type { CommandArguments } from "./arguments.ts";
-import { attempt } from "./files.ts";
 import { expectWritable, inputsAtRisk, numberedFiles, outputOf, saveOutput } from "./output-files.ts";
 import { warn } from "./terminal.ts";
+import { noteUnwritten, tryWriting } from "./unwritten.ts";
 
 export interface Target {
   readonly kind: string;
@@ -50,12 +50,9 @@ export async function reportTargets(given: CommandArguments): Promise<Target[]> 
       throw wrongOption(`--report: unknown kind ${JSON.stringify(kind)}${didYouMean(kind, kinds)}`);
     if (file === STANDARD_OUTPUT) return standardOutput(kind, REPORT_KINDS[kind].of, values);
     checkOutput(`--report ${text}`, outputOf(kind, file, inputs));
-    return {
-      kind,
-      file,
-      inputs,
-      ...(values.has("walks") && WALK_KINDS.includes(kind) && { hasWalks: true }),
-    };
+    if (!values.has("walks") || !WALK_KINDS.includes(kind)) return { kind, file, inputs };
+    for (const walk of numberedFiles(file, "walk-")) expectWritable(walk, { file: walk, inputs });
+    return { kind, file, inputs, hasWalks: true };
   });
   const repeated = targets.findIndex(({ file }, at) =>
     targets.slice(0, at).some((earlier) => isSamePath(earlier.file, file)),
@@ -82,6 +79,21 @@ export function expectKinds(targets: readonly Target[], kinds: readonly string[]
       );
 }
 
+/** For a command that writes no report if it fails. Empties its earlier reports, which could be mistaken for its result. */
+export async function emptiedTargets(
+  given: CommandArguments,
+  kinds: readonly string[],
+  command: string,
+): Promise<Target[]> {
+  const targets = await reportTargets(given);
+  expectKinds(targets, kinds, command);
+  writeTexts(
+    targets.filter(({ file }) => hasContent(file)),
+    () => "",
+  );
+  return targets;
+}
+
 function standardOutput(kind: string, of: "run" | "trace", values: CommandArguments["values"]): Target {
   if (of === "trace")
     throw wrongOption(
@@ -100,15 +112,27 @@ export async function writeReports(
   given: ReportInput,
   announce = onTerminal,
 ): Promise<string> {
-  if (targets.length === 0) return "";
-  const { REPORT_KINDS, reportFiles } = await import("../../report/formats/kinds.ts");
   const input = inEnvironment(given);
   let printed = "";
   for (const target of targets.map((one) => withDataFiles(one, input)))
-    for (const written of await reportFiles(REPORT_KINDS[target.kind], target.file, input, specFrom(input)))
+    for (const written of await filesOf(target.kind, target.file, input))
       if (target.file === STANDARD_OUTPUT) printed += written.text ?? "";
       else writeReport(target, written, announce);
   return printed;
+}
+
+/** Returns the files of a report; none if it cannot be formatted, for example because it is too long for a string. */
+export async function filesOf(
+  kind: string,
+  file: string,
+  input: ReportInput,
+  earlier = 0,
+): Promise<ReportFile[]> {
+  const { REPORT_KINDS, reportFiles } = await import("../../report/formats/kinds.ts");
+  return reportFiles(REPORT_KINDS[kind], file, input, specFrom(input), earlier).catch((error) => {
+    noteUnwritten(`cannot write the report ${file}`, error);
+    return [];
+  });
 }
 
 /** A TLA+ spec may compute the names of its data files, so some inputs are known only after the search. */
@@ -155,10 +179,12 @@ function onTerminal(sentence: string): void {
   if (process.stderr.isTTY) warn(sentence);
 }
 
+/** Never throws; see unwritten.ts. */
 export function writeReport(target: Target, { file, text }: ReportFile, announce = onTerminal): void {
   const { kind, inputs, hasWalks } = target;
   const output = outputOf(kind, file, inputs);
-  attempt(`cannot write the report ${file}`, () => {
+  const kept = orElse(() => hasContent(file), false) ? ", so it is still that of an earlier run" : "";
+  tryWriting(`cannot write the report ${file}${kept}`, () => {
     if (text !== null) {
       const saved = saveOutput(output, text);
       if (text !== "") announce(`Wrote the ${kind} report to ${saved}`);
