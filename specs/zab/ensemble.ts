@@ -436,22 +436,18 @@ export function declareEnsemble(
     return phase === "discovery" && followers.some((stage, j) => stage === "promised" && !counted.has(j));
   }
 
+  // A rival without followers also waits for that timeout, if the election has named it last.
   function hasDeliveredToAll(s: StateView, i: Node): boolean {
     const { role, phase, history, delivered } = s.get(server, i);
     if (role !== "leading" || phase !== "broadcast" || delivered !== history.size) return false;
     return nodes.others(i).every((j) => {
-      const follower = s.get(server, j);
-      return follower.leader === i && follower.phase === "broadcast" && follower.delivered === delivered;
+      const other = s.get(server, j);
+      if (other.role === "leading") return other.followers.isEmpty();
+      return other.leader === i && other.phase === "broadcast" && other.delivered === delivered;
     });
   }
 
-  // A leader gives way to a rival only after a timeout, which this model counts as a fault.
-  const hasRivals = (s: StateView): boolean => nodes.count((i) => s.get(server, i).role === "leading") > 1;
-
-  m.final(
-    "Settled",
-    (s) => hasRivals(s) || nodes.some((i) => awaitsTimeout(s, i) || hasDeliveredToAll(s, i)),
-  );
+  m.final("Settled", (s) => nodes.some((i) => awaitsTimeout(s, i) || hasDeliveredToAll(s, i)));
 
   return {
     nodes,
