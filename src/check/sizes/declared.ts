@@ -183,6 +183,10 @@ function jointSelection(
   const filters = [filterOf(command)!, filterOf(entry)!];
   const classes = new Set(filters.flatMap(({ only }) => only ?? []));
   if (classes.has("safety") && classes.has("temporal")) return null;
+  if (classes.size > 1 && filters[0].only === "guarantees") {
+    const guarantees = selectedAmong(run.declared.properties, command).map(({ name }) => name);
+    return jointSelection(run, guarantees, entry);
+  }
   const skipped = filters.flatMap((one) => one.skipped);
   const only = (["temporal", "guarantees", "safety"] as const).find((one) => classes.has(one));
   return { only, skipProperties: skipped.length === 0 ? undefined : skipped };

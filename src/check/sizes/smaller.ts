@@ -116,11 +116,9 @@ export function ordinaryOptions(
   };
 }
 
-/** A method without a deadlock check owes none if the user has asked only for safety. */
+/** A method without a deadlock check owes one, unless the user has given `--no-deadlock` or `--only safety`. */
 export function wantsDeadlocks({ given, search }: CheckedOptions): boolean {
-  return (
-    search.deadlock || !(given.deadlock === false || given.only === "safety" || given.only === "guarantees")
-  );
+  return search.deadlock || (given.deadlock !== false && given.only !== "safety");
 }
 
 /** Returns the actions of the protocol that the spec expects to run. */
