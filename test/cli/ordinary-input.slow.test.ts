@@ -93,17 +93,35 @@ test.each<[string, BufferEncoding, string]>([
   expect(code).toBe(0);
 });
 
-test("a scenario or a TLA+ module that cannot be decoded", () => {
+test("a scenario that cannot be decoded", () => {
   scratch.write("bare.yaml", Buffer.from("spec: spec.ts\nsteps: []\n", "utf16le"));
   expect(run("replay", "bare.yaml").stderr).toBe(
     'dscheck: bare.yaml: line 1 has a zero byte, as in UTF-16 without a byte order mark, at "s\\u0000"; save the file as UTF-8\n',
   );
+});
+
+function writeLatin1(definitions: string, config: string): void {
+  const module = `Jürgen\n---- MODULE M ----\nVARIABLE x \\* é\n(* é*)\nInit == x = 0\nNext == UNCHANGED x\n${definitions}\n====\nJürgen\n`;
+  scratch.write("M.tla", Buffer.from(module, "latin1"));
+  scratch.write("M.cfg", Buffer.from(`\\* Jürgen\nINIT Init (* é*)\nNEXT Next\n${config}\n`, "latin1"));
+}
+
+test("Latin-1 in the comments of a TLA+ module and its configuration, and around the module", () => {
+  writeLatin1("", "");
+  expect(run("M.tla")).toMatchObject({ code: 0, stderr: "" });
+  expect(run("tlc", "M.tla").code).toBe(0);
+});
+
+test.each([
   // With a replacement character for both strings, the assumption would hold.
-  scratch.write("M.tla", Buffer.from('---- MODULE M ----\nASSUME "é" = "è"\n====\n', "latin1"));
-  scratch.write("M.cfg", "");
+  ['ASSUME "é" = "è"', "", 'M.tla:7:8: "\ufffd"'],
+  ["Grün == 1", "", "M.tla:7:3: \ufffd"],
+  ["CONSTANT C", 'CONSTANT C = "é"', 'M.cfg:4:14: "\ufffd"'],
+])("Latin-1 in a token of TLA+: %s", (definitions, config, where) => {
+  writeLatin1(definitions, config);
   expect(run("M.tla")).toMatchObject({
     code: EXIT.spec,
-    stderr: 'dscheck: M.tla: line 2 is not valid UTF-8, at "ASSUME "\ufffd"; save the file as UTF-8\n',
+    stderr: `dscheck: ${where} has a byte that is not valid UTF-8; save the file as UTF-8\n`,
   });
 });
 

@@ -21,7 +21,7 @@ import { placedError } from "../errors/error-data.ts";
 import { foundFiles, isTla, type TlaFiles } from "../options/tla-files.ts";
 import { type Bundle, openBundle } from "./bundle.ts";
 import type { BundledFiles } from "./compile.ts";
-import { decodedSource } from "./encoding.ts";
+import { inputText } from "./encoding.ts";
 
 const SPEC_URL = new URL("../../../dist/tla/spec.js", import.meta.url).href;
 const DATA_URL = new URL("../../../dist/check/load/data-files.js", import.meta.url).href;
@@ -88,7 +88,7 @@ function sourcesOf(path: string, files: TlaFiles, sought: Set<string>): SourceTe
         EXIT.spec,
         `${displayPath(compiled)}: Java overrides are not supported; move this file elsewhere to use the TLA+ definitions in ${basename(file)}`,
       );
-    return { file, text: decodedSource(file) };
+    return { file, text: inputText(file) };
   };
   const [root, given] = [read(path), read(config)];
   if (root === null) throw new UserError(EXIT.spec, `${displayPath(path)}: there is no such file`);

@@ -53,6 +53,16 @@ export function tokensOf(source: SourceText): Token[] {
   return tokens;
 }
 
+/** The decoder gives every invalid byte as U+FFFD, so different strings would become equal. */
+function refuseInvalidByte(written: string, place: SourceLocation): void {
+  if (written.includes("\ufffd"))
+    throw new TlaError(
+      "syntax",
+      place,
+      `${written} has a byte that is not valid UTF-8; save the file as UTF-8`,
+    );
+}
+
 function lexerOf({ file, text: raw, lines }: SourceText) {
   const source = raw.replace(/^\uFEFF/, "").replace(/\r\n?/g, "\n");
   const here = { at: 0, line: 1, column: 1, indent: 0 };
@@ -103,6 +113,7 @@ function lexerOf({ file, text: raw, lines }: SourceText) {
       advance(written.length);
       return ["symbol", symbol];
     }
+    refuseInvalidByte(source[here.at], placeHere());
     const character = JSON.stringify(String.fromCodePoint(source.codePointAt(here.at)!));
     throw new TlaError("syntax", placeHere(), `expected a name, a number or an operator, found ${character}`);
   }
@@ -111,6 +122,7 @@ function lexerOf({ file, text: raw, lines }: SourceText) {
     const place = placeHere();
     const written = take(/"(?:[^"\\\n]|\\.)*"/y);
     if (written === null) throw new TlaError("syntax", place, 'expected a closing " on the same line');
+    refuseInvalidByte(written, place);
     return written.slice(1, -1).replace(/\\(.)/g, (all, letter: string) => {
       const meant = ESCAPES.get(letter);
       if (meant !== undefined) return meant;

@@ -6,7 +6,7 @@ import { ParsedModule, type SourceFile } from "../../../sanitizer/lint/parsed-mo
 import { readPrinted } from "../../../sanitizer/printed.ts";
 import type { StoredSearch } from "../../../search/checkpoint/checkpoint.ts";
 import type { BundleFile } from "../../load/bundle.ts";
-import { decodedSource } from "../../load/encoding.ts";
+import { inputText } from "../../load/encoding.ts";
 import { ABSTRACT } from "../../load/metafile.ts";
 import { isTla } from "../../options/tla-files.ts";
 import type { FoundCheckpoint } from "../checkpoints/checkpoints.ts";
@@ -65,7 +65,7 @@ export function evidenceOf({ place, manifest, about }: FoundCheckpoint, now: Pre
 }
 
 export function evidenceFrom(search: Evidence["search"], about: SearchedSpec, now: PresentSpec): Evidence {
-  const tla = isTla(about.path) ? now.inputs.map((file) => decodedSource(file)).join("\n") : null;
+  const tla = isTla(about.path) ? now.inputs.map((file) => inputText(file)).join("\n") : null;
   return {
     search,
     words: about.words,
