@@ -2,6 +2,7 @@
 import { existsSync, realpathSync } from "node:fs";
 import { sep } from "node:path";
 import { fileURLToPath } from "node:url";
+import { pathInside } from "./paths.ts";
 
 export const SPECS = new URL("../../../specs/", import.meta.url);
 
@@ -14,4 +15,9 @@ export function inSpecs(file: string): string {
 export function isPackaged(file: string): boolean {
   const specs = fileURLToPath(SPECS);
   return existsSync(file) && existsSync(specs) && realpathSync(file).startsWith(realpathSync(specs) + sep);
+}
+
+/** Returns the path in the running package of a file of its specs or examples, such as `specs/raft.ts`. Follows no link. */
+export function nameInPackage(file: string): string | null {
+  return pathInside(inSpecs(".."), file)?.match(/^(?:specs|examples)\/.*/)?.[0] ?? null;
 }

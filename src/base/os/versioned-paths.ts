@@ -38,6 +38,18 @@ export function resumedSpecPath(path: string, writtenBy: string): string {
   return isReplaced ? file.running : pathAfterUpgrade(path);
 }
 
+/**
+ * Returns the running package's file for a spec that is gone, or that is in a clone of the other version `writtenBy`.
+ * Users edit clones, so the caller must know that the stored search had only released files.
+ */
+export function specAfterClone(path: string, writtenBy: string): string | null {
+  const [, clone = "", name] = /^(.*)[\\/]((?:specs|examples)[\\/].+)$/.exec(path) ?? [];
+  if (name === undefined || !existsSync(join(inSpecs(".."), name))) return null;
+  const manifest = writtenBy === packageVersion() ? null : manifestIn(clone);
+  const isOfOtherVersion = manifest?.name === NAME && manifest.version === writtenBy;
+  return isOfOtherVersion || !existsSync(path) ? join(inSpecs(".."), name) : null;
+}
+
 /** Returns null unless `path` is in an installation of dscheck, and the running package has that file too. */
 function installedFile(path: string): InstalledFile | null {
   const at = path.lastIndexOf(MODULES);

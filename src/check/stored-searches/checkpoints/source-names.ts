@@ -4,9 +4,9 @@
  * The rule: where dscheck is installed is no part of a search. A packaged file is recognized by its place in the running package,
  * and is named as if that were `node_modules/dscheck`. This holds for any package manager, for a link and for a clone.
  */
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { dirname, extname, join, relative } from "node:path";
-import { inSpecs, isPackaged } from "../../../base/os/packaged.ts";
+import { inSpecs, isPackaged, nameInPackage } from "../../../base/os/packaged.ts";
 import { pathInside, slashed } from "../../../base/os/paths.ts";
 import { tokensOf } from "../../../sanitizer/lint/syntax.ts";
 import type { BundleFile } from "../../load/bundle.ts";
@@ -25,7 +25,8 @@ export type Sources = Pick<BundleFile, "inputs" | "links">;
 export function nameOf(file: string, path: string, packaged = PACKAGED): string {
   const inside = pathInside(inSpecs(""), file);
   if (inside !== null && !isPackaged(path)) return packaged + inside;
-  const name = slashed(relative(dirname(path), file));
+  // The bundler has followed any link to the package.
+  const name = slashed(relative(dirname(nameInPackage(file) === null ? path : realpathSync(path)), file));
   const inPackage = name.lastIndexOf("node_modules/");
   return inPackage < 0 ? name : name.slice(inPackage);
 }

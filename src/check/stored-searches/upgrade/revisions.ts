@@ -49,6 +49,15 @@ export function withRevisions<Found extends { readonly about: SearchedSpec }>(
   return { ...found, about: { ...found.about, files } };
 }
 
+/** Whether a stored search has the packaged file `spec`, and only files that are as some release had them. */
+export function isAsReleased(spec: string, { files }: SearchedSpec): boolean {
+  const all = REVISED_FILES.map(revisionOf);
+  const rows = files.map(([, hash]) =>
+    all.find((one) => [one, ...one.released].some(({ text }) => hash.startsWith(text))),
+  );
+  return !rows.includes(undefined) && rows.some((row) => inSpecs(row!.file) === spec);
+}
+
 function installedFiles(): InstalledFile[] {
   return REVISED_FILES.map(revisionOf).flatMap((revision) =>
     orElse(() => [{ revision, source: readFileSync(inSpecs(revision.file), "utf8") }], []),

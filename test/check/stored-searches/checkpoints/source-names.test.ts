@@ -1,13 +1,18 @@
 /** A stored search does not depend on where dscheck is installed. */
+import { symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { hashOf } from "../../../../src/check/load/content-hash.ts";
+import { aboutIn } from "../../../../src/check/stored-searches/checkpoints/checkpoints.ts";
 import {
   changedFile,
   type SearchedSpec,
 } from "../../../../src/check/stored-searches/checkpoints/same-spec.ts";
 import { nameOf, settingsOf } from "../../../../src/check/stored-searches/checkpoints/source-names.ts";
 import { withPresentNames } from "../../../../src/check/stored-searches/upgrade/former-names.ts";
+import { REVISED_FILES } from "../../../../src/check/stored-searches/upgrade/revised-files.ts";
+import { revisionOf } from "../../../../src/check/stored-searches/upgrade/revision-rows.ts";
+import type { Manifest } from "../../../../src/search/checkpoint/checkpoint-file.ts";
 import { ROOT, Scratch } from "../../../cli/binary.ts";
 
 const scratch = new Scratch();
@@ -65,4 +70,47 @@ test("a search that a clone has stored continues with other settings if its bund
   const stored = search("0.8.0", "../dscheck/specs/raft/define.ts", "with the clone's tsconfig.json");
   expect(changeSince({ ...stored, code: now.code })).toBeNull();
   expect(changeSince(stored)).toContain("tsconfig.json");
+});
+
+test("a packaged spec behind a link continues, although 1.0.0 has named its files by the place of the clone", () => {
+  symlinkSync(ROOT, join(scratch.directory, "linked"), "junction");
+  const linked = join(scratch.directory, "linked/specs/raft.ts");
+  const inputs = [join(ROOT, "specs/raft.ts"), define];
+  const about: SearchedSpec = {
+    ...now,
+    path: linked,
+    files: inputs.map((file) => [nameOf(file, linked), "same"]),
+  };
+  expect(about.files.map(([name]) => name)).toEqual(["raft.ts", "raft/define.ts"]);
+  const changeOf = (hash: string): string | null => {
+    const files = about.files.map(([name]) => [`../../../old/specs/${name}`, hash] as const);
+    const stored = { ...search("1.0.0", "", "of the old clone"), files };
+    return changedFile(withPresentNames(stored, { about, inputs, links: [], code: "" }), about);
+  };
+  expect(changeOf("same")).toBeNull();
+  expect(changeOf("edited")).toMatch(/raft\.ts$/);
+});
+
+test("the spec of an old clone stands for the packaged one only if no file of the search was edited", () => {
+  const releasedText = (file: string): string =>
+    REVISED_FILES.map(revisionOf)
+      .find((row) => row.file === file)!
+      .released.at(-1)!.text;
+  const resumed = (folder: string, ...hashes: string[]): string => {
+    const about = {
+      version: "1.0.0",
+      path: `${folder}/specs/raft.ts`,
+      files: hashes.map((hash) => ["", hash]),
+    };
+    return aboutIn(scratch.directory, { about, engine: 19 } as unknown as Manifest).path;
+  };
+  const [packaged, released] = [join(ROOT, "specs/raft.ts"), releasedText("raft.ts")];
+  scratch.write("old/package.json", '{ "name": "dscheck", "version": "1.0.0" }');
+  const [old, own] = ["old", "own"].map((folder) => scratch.write(`${folder}/specs/raft.ts`, ""));
+  expect(resumed("old", released)).toBe(packaged);
+  expect(resumed("removed", released)).toBe(packaged);
+  expect(resumed("old", released, "edited")).toBe(old);
+  expect(resumed("own", released)).toBe(own);
+  // `init` copies this example to specs/raft.ts.
+  expect(resumed("removed", releasedText("../examples/paper/raft.ts"))).not.toBe(packaged);
 });
