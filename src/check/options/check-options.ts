@@ -35,7 +35,7 @@ export interface CheckOptions {
   readonly symmetry?: boolean;
   /** False: a deadlock is not an error. */
   readonly deadlock?: boolean;
-  /** Skip losses, and deliveries that change nothing, if no property can depend on them. Implies `deadlock: false`. */
+  /** Skip losses, and deliveries that change nothing, if no property can depend on them. A smaller size covers deadlocks. */
   readonly skipIdle?: boolean;
   /**
    * Search sets of states, as `--reduce` does. Deadlocks and temporal properties are then checked in a smaller size. This is
@@ -46,7 +46,10 @@ export interface CheckOptions {
   readonly properties?: readonly string[];
   /** Check all properties but these. A property that a shortcut rests on is still checked. */
   readonly skipProperties?: readonly string[];
-  /** Check only the temporal properties, only the others, or only those of `m.guarantees`. Assertions and deadlocks stay checked. */
+  /**
+   * Check only the temporal properties, only the others, or only those of `m.guarantees`. Assertions stay checked. So do
+   * deadlocks, except for "safety" with `reduce` or `skipIdle`.
+   */
   readonly only?: "safety" | "temporal" | "guarantees";
   /** Stop, without a verdict, at this many distinct states. */
   readonly maxStates?: number;

@@ -162,3 +162,13 @@ test('a row with a number settles the doubt that "any" may differ from a number'
   expect(rowsOf("--set", "rot=any", "--one-model").report).toMatchObject({ notes: [{ id: "any:rot" }] });
   expect(rowsOf()).toMatchObject({ code: 0, rows: { length: 2 } });
 });
+
+test("--only guarantees selects the same properties of an entry as a --property for each", () => {
+  writeSpec({
+    fields: 'checks: [{ parameters: { nodes: 2 }, only: "temporal" }],',
+    model: 'm.eventually("Never", (s) => s.get(count) < 0); m.guarantees(["Safe"]);',
+  });
+  const { code, rows } = rowsOf("--property", "Safe");
+  expect(code).toBe(0);
+  expect(rowsOf("--only", "guarantees")).toMatchObject({ code, rows });
+});
