@@ -1,3 +1,4 @@
+import { ADDRESS_BYTES_MAX } from "../base/os/address-space.ts";
 import { MemoryGauge } from "./memory/memory-gauge.ts";
 import { freeReserved } from "./memory/reserved.ts";
 import { endIdleThreads, hasRoomForReuse } from "./threads/pool.ts";
@@ -10,6 +11,6 @@ export async function makeRoom(memoryBytesMax: number): Promise<number> {
   const gauge = new MemoryGauge();
   const isScarce = 2 * gauge.bytes() > memoryBytesMax;
   if (isScarce || !hasRoomForReuse(memoryBytesMax)) await endIdleThreads();
-  if (isScarce) await freeReserved();
+  if (isScarce || Number.isFinite(ADDRESS_BYTES_MAX)) await freeReserved();
   return memoryBytesMax - gauge.bytes();
 }

@@ -1,5 +1,6 @@
 /** The message for a search that stopped before it had a verdict, at a limit or because a table was full. */
 
+import { MEMORY_SETTING } from "../base/os/address-space.ts";
 import { grouped } from "../base/text/layout.ts";
 import { type Full, type StopReason, stopReason } from "../engine/stop.ts";
 import { hasTrait, sampleOf } from "./methods/search-kind.ts";
@@ -110,7 +111,7 @@ function reasonOf(
     case "memory":
       return [
         `stopped at --max-memory ${(memoryBytesMax / 2 ** 30).toFixed(2)} GiB`,
-        "Raise --max-memory or lower the bounds",
+        `Raise ${MEMORY_SETTING} or lower the bounds`,
       ];
     case "states":
       return [`stopped at --max-states ${grouped(statesMax!)}`, "Raise --max-states or lower the bounds"];
@@ -128,7 +129,7 @@ function reasonOf(
       const grows = (full === "states" || full === "values") && memoryBytesMax < TABLES_MEMORY_BYTES_MAX;
       return [
         `stopped because there is no room for more ${full}`,
-        grows ? "Raise --max-memory or lower the bounds" : "Lower the bounds",
+        grows ? `Raise ${MEMORY_SETTING} or lower the bounds` : "Lower the bounds",
       ];
     }
   }

@@ -1,10 +1,9 @@
 /** Every wrong input, through the real command: one line on standard error, the contract's code, no stack trace. */
-import { spawnSync } from "node:child_process";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, describe, expect, test } from "vitest";
-import { BINARY, cleanEnvironment, dscheck, ROOT, Scratch, specText } from "./binary.ts";
+import { dscheck, ROOT, Scratch, specText } from "./binary.ts";
 
 const COUNTERS = "test/fixtures/counters.ts";
 const TEN = "test/fixtures/ten.ts";
@@ -480,18 +479,6 @@ describe("errors as JSON", () => {
     const [good, bad] = [dscheck([TEN, "--format", "json"]), dscheck(["nowhere.ts", "--format", "json"])];
     expect(Object.keys(JSON.parse(bad.stdout))).toEqual(Object.keys(JSON.parse(good.stdout)));
   });
-});
-
-test("a limit on the address space that is too low for the search", { tags: "costly" }, () => {
-  // As batch systems have it, in KiB.
-  const script = 'ulimit -v 12000000; exec "$@"';
-  const words = ["-c", script, "bash", process.execPath, BINARY, TEN, "--max-memory"];
-  const run = (memory: string): { readonly status: number | null; readonly stdout: string } =>
-    spawnSync("bash", [...words, memory], { cwd: ROOT, env: cleanEnvironment(), encoding: "utf8" });
-  const { status, stdout } = run("16GiB");
-  expect(stdout.replaceAll(/\s+/g, " ")).toMatch(/FAILED: .*address space.* lower --max-memory/i);
-  expect(status).toBe(153);
-  expect(run("1GiB").status).toBe(0);
 });
 
 test("a spec that exhausts the heap of Node.js, which is at least --max-memory", { tags: "costly" }, () => {

@@ -4,6 +4,7 @@ import * as v from "valibot";
 import { commaList } from "../../base/comma-list.ts";
 import { wrongOption } from "../../base/errors.ts";
 import { wholeNumber } from "../../base/numbers.ts";
+import { ADDRESS_BYTES_MAX } from "../../base/os/address-space.ts";
 import { defaultShare, hardMemoryLimitBytes, memoryLimitBytes, parseMemory } from "../../base/os/memory.ts";
 import { isFields } from "../../engine/step/pattern.ts";
 import type { TlaFiles } from "../../report/run-info.ts";
@@ -106,7 +107,7 @@ export class OptionReader {
   memory(key: OptionName): number {
     const limitBytes = memoryLimitBytes();
     const given = this.raw[key];
-    if (given === undefined) return Math.floor(limitBytes * defaultShare());
+    if (given === undefined) return Math.floor(Math.min(limitBytes * defaultShare(), ADDRESS_BYTES_MAX / 8));
     const bytes =
       typeof given === "number" || typeof given === "string" ? parseMemory(String(given), limitBytes) : null;
     if (bytes === null)

@@ -6,6 +6,7 @@
  */
 
 import { wrongOption } from "../../base/errors.ts";
+import { ADDRESS_BYTES_MAX } from "../../base/os/address-space.ts";
 import { processorCount } from "../../base/os/processors.ts";
 import type { SwitchedOffShortcut } from "../../engine/objections/objection.ts";
 import type { TlaFiles } from "../../report/run-info.ts";
@@ -28,6 +29,9 @@ export type { Caller, RawOptions };
 /** Defaults for a simulation, which might otherwise never end. A limit on states replaces the time limit. */
 export const SIMULATED = { seed: 1, secondsMax: 60, depthMax: 200 } as const;
 const SEED_MAX = 2 ** 31 - 1;
+
+/** Under `ulimit -v`, the threads must leave room for the tables. */
+const WORKERS_MAX = Math.ceil(ADDRESS_BYTES_MAX / 2 ** 32);
 
 /** The options `strict` and `allowNotes`. */
 export interface GivenNotePolicy {
@@ -198,7 +202,7 @@ function readSearchOptions(reader: OptionReader, main: MainOptions): SearchOptio
   const workers = reader.count("workers", 1, 1024);
   return {
     plan: firstPlan({ method, symmetry: reader.flag("symmetry", true), skipsIdle }),
-    workers: workers ?? processorCount(),
+    workers: Math.min(workers ?? processorCount(), WORKERS_MAX),
     ...(workers !== null && { others: "large" }),
     deadlock: reader.flag("deadlock", !skipsIdle && !reduces),
     properties,

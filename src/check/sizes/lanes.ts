@@ -1,13 +1,13 @@
 /** Shares the workers of a command among its rows. Rows begin in the order in which they ask. */
 
-import { commitsAtOnce } from "../../base/os/memory.ts";
+import { isAddressSpaceLimited } from "../../base/os/address-space.ts";
 import type { SearchOptions } from "../../search/options.ts";
 
 /** Each row that runs beside others gets at least this much of `--max-memory`. */
 const BYTES_OF_ROW = 2 ** 30;
 
-/** Further threads would mostly compile the engine. Windows has address space for only two searches. */
-const LANES_MAX = commitsAtOnce() ? 2 : 8;
+/** Further threads would mostly compile the engine. A limited address space has room for only two searches. */
+const LANES_MAX = isAddressSpaceLimited() ? 2 : 8;
 
 export interface WorkerShare {
   /** Lets the next row begin, although this one still runs. */

@@ -1,4 +1,5 @@
 /** Continues a search from a checkpoint. Runs in the first serial section, instead of `start`. */
+import { MEMORY_SETTING } from "../../base/os/address-space.ts";
 import { noteMissedMessage } from "../../engine/evaluation/evaluate-spec.ts";
 import { CapacityError } from "../../engine/parts/capacity-error.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
@@ -101,7 +102,7 @@ function asCheckpointError(directory: string, error: Error): CheckpointError {
   if (error instanceof CheckpointError) return error;
   const what = `the checkpoint in ${directory}`;
   return error instanceof CapacityError
-    ? new CheckpointError(`${what} needs more memory; raise --max-memory`, { hasRemedy: true })
+    ? new CheckpointError(`${what} needs more memory; raise ${MEMORY_SETTING}`, { hasRemedy: true })
     : new CheckpointError(
         `${what} is incompatible with this version of dscheck: ${error.message}; remove the directory and start over`,
       );

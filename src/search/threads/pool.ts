@@ -5,6 +5,8 @@
 import { setTimeout as timeout } from "node:timers/promises";
 import type { Worker } from "node:worker_threads";
 import Pool from "worker-threads-pool";
+import { EXIT, UserError } from "../../base/errors.ts";
+import { ADDRESS_BYTES_MAX, hasRoomForThread, lackOfAddressSpace } from "../../base/os/address-space.ts";
 import { environmentKey, threadOptions } from "../node-options.ts";
 import { IdleList } from "./idle-list.ts";
 import type { FromHost, HostData, ThreadCondition, ToHost } from "./protocol.ts";
@@ -93,12 +95,18 @@ class Thread {
   #job: RunningJob | null = null;
 
   constructor(environment: string, heapMiB: number) {
+    // V8 would abort the process.
+    if (!hasRoomForThread()) throw new UserError(EXIT.system, lackOfAddressSpace());
     this.environment = environment;
     this.heapMiB = heapMiB;
     const options = {
       ...threadOptions(),
       workerData: { job: null } satisfies HostData,
-      ...(heapMiB > 0 && { resourceLimits: { maxOldGenerationSizeMb: heapMiB } }),
+      resourceLimits: {
+        ...(heapMiB > 0 && { maxOldGenerationSizeMb: heapMiB }),
+        // By default, each thread reserves 512 MiB for its compiled code.
+        ...(Number.isFinite(ADDRESS_BYTES_MAX) && { codeRangeSizeMb: 64 }),
+      },
     };
     this.#worker = new Promise((resolve, reject) =>
       pool.all.acquire(new URL("./host.js", import.meta.url), options, (error, worker) =>

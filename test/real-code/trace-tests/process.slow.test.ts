@@ -46,8 +46,5 @@ test.runIf(process.platform === "linux")("the walks fit in a limited address spa
     `console.log((await passingTraces(${JSON.stringify(specWith(COUNTER))})).missed.actions);`,
   );
   const ran = spawnSync("sh", ["-c", 'ulimit -v 4000000; "$0" "$1"', process.execPath, file], OPTIONS);
-  // The result depends on how much Node.js reserves for itself.
-  expect(ran.stdout + ran.stderr).toMatch(
-    /^\[\]\n$|cannot reserve address space for the walks; raise the system/,
-  );
+  expect(ran.stdout + ran.stderr).toBe("[]\n");
 });

@@ -4,11 +4,9 @@
  * engine may then be emptied.
  */
 
-import { EXIT, UserError } from "../../../base/errors.ts";
 import { isAddressSpaceLimited } from "../../../base/os/address-space.ts";
 import type { SharedMemory } from "../../../engine/store/memory.ts";
 import type { SearchOptions } from "../../../search/options.ts";
-import { AddressSpaceError, raiseTheLimit } from "../../../search/reserve.ts";
 import { wipeMemory } from "../../../search/worker.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
@@ -111,13 +109,8 @@ export class PassingWalks {
 
   /** A test has no option for its memory, so it takes the smallest engine if the address space is limited. */
   #firstSystem(): TestedSystem {
-    if (!isAddressSpaceLimited()) return this.#newSystem(engineMemory(this.#model, this.#options, 1));
-    try {
-      return this.#newSystem(engineMemory(this.#model, { ...this.#options, memoryBytesMax: 0 }, 1));
-    } catch (error) {
-      if (!(error instanceof AddressSpaceError) && !isFailedAllocation(error)) throw error;
-      throw new UserError(EXIT.system, `cannot reserve address space for the walks; ${raiseTheLimit()}`);
-    }
+    const options = isAddressSpaceLimited() ? { ...this.#options, memoryBytesMax: 0 } : this.#options;
+    return this.#newSystem(engineMemory(this.#model, options, 1));
   }
 
   #newSystem(memory: SharedMemory): TestedSystem {
@@ -130,8 +123,4 @@ export class PassingWalks {
     });
     return new TestedSystem(walked, this.#settings.triedActions);
   }
-}
-
-function isFailedAllocation(error: unknown): boolean {
-  return error instanceof RangeError && error.message.includes("allocation failed");
 }
