@@ -38,10 +38,7 @@ export function resumedSpecPath(path: string, writtenBy: string): string {
   return isReplaced ? file.running : pathAfterUpgrade(path);
 }
 
-/**
- * Returns the running package's file for a spec that is gone, or that is in a clone of the other version `writtenBy`.
- * Users edit clones, so the caller must know that the stored search had only released files.
- */
+/** Returns the running package's file for a spec that is gone, or that is in a clone of the other version `writtenBy`. */
 export function specAfterClone(path: string, writtenBy: string): string | null {
   const [, clone = "", name] = /^(.*)[\\/]((?:specs|examples)[\\/].+)$/.exec(path) ?? [];
   if (name === undefined || !existsSync(join(inSpecs(".."), name))) return null;

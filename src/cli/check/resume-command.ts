@@ -10,6 +10,7 @@ import { commandOptions } from "../../check/command-line/raw-options.ts";
 import { optionWords } from "../../check/options/option-words.ts";
 import { restoredFiles } from "../../check/options/tla-files.ts";
 import { checkpointIn } from "../../check/stored-searches/checkpoints/checkpoints.ts";
+import { specToResume } from "../../check/stored-searches/upgrade/revisions.ts";
 import { checkCommand } from "./check-command.ts";
 import { reportingFailure } from "./failed-reports.ts";
 
@@ -28,7 +29,7 @@ function resumedArguments(given: CommandArguments): CommandArguments {
     strict: notePolicy?.isStrict || undefined,
     allowNotes: notePolicy?.allowed,
   });
-  const search = ["check", displayPath(about.path), ...about.words];
+  const search = ["check", displayPath(specToResume(about)), ...about.words];
   const before = parseArguments([...search, ...kept]);
   // The kept options are validated later, together with the directory and the options that replace them.
   const files = restoredFiles(about.path, commandOptions(parseArguments(search)).files);

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { assertHolds } from "../../../dist/index.js";
 import { EXIT, orElse } from "../../../src/base/errors.ts";
+import { CHECK_FIELDS } from "../../../src/changes/gate/recorded-check.ts";
 import { parseArguments } from "../../../src/check/command-line/arguments.ts";
 import { rawOptions } from "../../../src/check/command-line/raw-options.ts";
 import { refuseInMode } from "../../../src/check/options/combinations/refuse.ts";
@@ -142,7 +143,11 @@ function fitsGate(line: readonly string[]): boolean {
     refuseInMode("ci", { ci: { label: "ci" }, ...optionFeatures(given, "program") }, "program");
     return true;
   };
-  return !line.includes("--expect") && orElse(accept, false);
+  const hasFields = (): boolean =>
+    Object.keys(optionsOf(line)).every(
+      (name) => name !== "expect" && CHECK_FIELDS.some((one) => one === name),
+    );
+  return hasFields() && orElse(accept, false);
 }
 
 const COMMAND_ONLY = /--minimal-faults|--dump-graph/;

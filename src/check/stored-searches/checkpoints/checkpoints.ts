@@ -8,7 +8,7 @@ import { removeIfEmpty } from "../../../base/files/store.ts";
 import { displayPath } from "../../../base/os/paths.ts";
 import { shellCommand } from "../../../base/os/shell.ts";
 import { reading } from "../../../base/os/stat.ts";
-import { resumedSpecPath, specAfterClone } from "../../../base/os/versioned-paths.ts";
+import { resumedSpecPath } from "../../../base/os/versioned-paths.ts";
 import { grouped } from "../../../base/text/layout.ts";
 import type { SwitchedOffShortcut } from "../../../engine/objections/objection.ts";
 import type { TypesMode } from "../../../report/type-check.ts";
@@ -27,7 +27,6 @@ import type { Observation } from "../../../spec/notes.ts";
 import { refuseInMode } from "../../options/combinations/refuse.ts";
 import type { RawOptions } from "../../options/option-reader.ts";
 import type { GivenNotePolicy } from "../../options/options.ts";
-import { isAsReleased } from "../upgrade/revisions.ts";
 import { differenceFrom, readerOf, type SearchedSpec, withKeyedHashes } from "./same-spec.ts";
 import { otherSearches, ownDirectory, resumedDirectory } from "./versions.ts";
 
@@ -60,10 +59,7 @@ export function writtenIn(directory: string, about: CheckpointAbout): Checkpoint
 export function aboutIn(directory: string, { about, engine }: Manifest): CheckpointAbout {
   const stored = about as CheckpointAbout;
   const { settings = "", environment = [], readers = [] }: Partial<CheckpointAbout> = stored;
-  const written = resolve(directory, stored.path);
-  const packaged = specAfterClone(written, stored.version);
-  const path =
-    packaged && isAsReleased(packaged, stored) ? packaged : resumedSpecPath(written, stored.version);
+  const path = resumedSpecPath(resolve(directory, stored.path), stored.version);
   return { ...stored, settings, environment, readers, engine, path };
 }
 

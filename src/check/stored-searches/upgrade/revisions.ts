@@ -5,6 +5,7 @@
 import { readFileSync } from "node:fs";
 import { orElse } from "../../../base/errors.ts";
 import { inSpecs } from "../../../base/os/packaged.ts";
+import { specAfterClone } from "../../../base/os/versioned-paths.ts";
 import type { SearchedSpec } from "../checkpoints/same-spec.ts";
 import type { PresentSpec } from "./evidence.ts";
 import { withPresentNames } from "./former-names.ts";
@@ -49,13 +50,14 @@ export function withRevisions<Found extends { readonly about: SearchedSpec }>(
   return { ...found, about: { ...found.about, files } };
 }
 
-/** Whether a stored search has the packaged file `spec`, and only files that are as some release had them. */
-export function isAsReleased(spec: string, { files }: SearchedSpec): boolean {
+/** Returns the spec with which a search resumes. Users edit clones, so only released files stand for the packaged spec. */
+export function specToResume({ path, version, files }: SearchedSpec): string {
+  const packaged = specAfterClone(path, version);
   const all = REVISED_FILES.map(revisionOf);
   const rows = files.map(([, hash]) =>
     all.find((one) => [one, ...one.released].some(({ text }) => hash.startsWith(text))),
   );
-  return !rows.includes(undefined) && rows.some((row) => inSpecs(row!.file) === spec);
+  return !rows.includes(undefined) && rows.some((row) => inSpecs(row!.file) === packaged) ? packaged! : path;
 }
 
 function installedFiles(): InstalledFile[] {

@@ -3,7 +3,6 @@ import { symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { hashOf } from "../../../../src/check/load/content-hash.ts";
-import { aboutIn } from "../../../../src/check/stored-searches/checkpoints/checkpoints.ts";
 import {
   changedFile,
   type SearchedSpec,
@@ -12,7 +11,7 @@ import { nameOf, settingsOf } from "../../../../src/check/stored-searches/checkp
 import { withPresentNames } from "../../../../src/check/stored-searches/upgrade/former-names.ts";
 import { REVISED_FILES } from "../../../../src/check/stored-searches/upgrade/revised-files.ts";
 import { revisionOf } from "../../../../src/check/stored-searches/upgrade/revision-rows.ts";
-import type { Manifest } from "../../../../src/search/checkpoint/checkpoint-file.ts";
+import { specToResume } from "../../../../src/check/stored-searches/upgrade/revisions.ts";
 import { ROOT, Scratch } from "../../../cli/binary.ts";
 
 const scratch = new Scratch();
@@ -96,14 +95,12 @@ test("the spec of an old clone stands for the packaged one only if no file of th
     REVISED_FILES.map(revisionOf)
       .find((row) => row.file === file)!
       .released.at(-1)!.text;
-  const resumed = (folder: string, ...hashes: string[]): string => {
-    const about = {
-      version: "1.0.0",
-      path: `${folder}/specs/raft.ts`,
+  const resumed = (folder: string, ...hashes: string[]): string =>
+    specToResume({
+      ...search("1.0.0", "", ""),
+      path: join(scratch.directory, folder, "specs/raft.ts"),
       files: hashes.map((hash) => ["", hash]),
-    };
-    return aboutIn(scratch.directory, { about, engine: 19 } as unknown as Manifest).path;
-  };
+    });
   const [packaged, released] = [join(ROOT, "specs/raft.ts"), releasedText("raft.ts")];
   scratch.write("old/package.json", '{ "name": "dscheck", "version": "1.0.0" }');
   const [old, own] = ["old", "own"].map((folder) => scratch.write(`${folder}/specs/raft.ts`, ""));
