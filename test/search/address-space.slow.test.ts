@@ -47,7 +47,7 @@ describe.runIf(process.platform === "linux")("ulimit -v", () => {
       ["a simulation", ["larger.ts", "--simulate", "--vary"], EXIT.invariant],
       ["a gate", ["ci"], EXIT.ok],
       ["TLA+", [join(ROOT, "examples/tla/Lock.tla")], EXIT.invariant],
-      ["liveness", [...RAFT, "--set", "calm=true"], EXIT.ok],
+      ["liveness", [...RAFT, "--set", "calm=true", "--faults", "loss=1,retry=1"], EXIT.ok],
       ["--reduce", [...RAFT, "--reduce"], EXIT.ok],
     ])("%s", (_, words, code) => {
       const { status, stdout, stderr } = underLimit(gib, ...words);

@@ -4,6 +4,8 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { assertHolds } from "../../../dist/index.js";
 import { EXIT, orElse } from "../../../src/base/errors.ts";
+import { firstByKey } from "../../../src/base/maps.ts";
+import { signatureOf } from "../../../src/changes/gate/load-config.ts";
 import { CHECK_FIELDS } from "../../../src/changes/gate/recorded-check.ts";
 import { parseArguments } from "../../../src/check/command-line/arguments.ts";
 import { rawOptions } from "../../../src/check/command-line/raw-options.ts";
@@ -123,8 +125,18 @@ export default defineRefinement({
 );
 
 const CLASSES = [
-  { spec: "stuck.ts", code: EXIT.deadlock, excludedBy: /--no-deadlock|--only safety.*--(reduce|skip-idle)/ },
-  { spec: "unfair.ts", code: EXIT.step, excludedBy: /--only safety|--no-properties|--refines/ },
+  {
+    spec: "stuck.ts",
+    code: EXIT.deadlock,
+    verdict: "deadlock",
+    excludedBy: /--no-deadlock|--only safety.*--(reduce|skip-idle)/,
+  },
+  {
+    spec: "unfair.ts",
+    code: EXIT.step,
+    verdict: "violated",
+    excludedBy: /--only safety|--no-properties|--refines/,
+  },
 ];
 
 function codeOf(spec: string, line: readonly string[]): number | null {
@@ -147,7 +159,10 @@ function fitsGate(line: readonly string[]): boolean {
     Object.keys(optionsOf(line)).every(
       (name) => name !== "expect" && CHECK_FIELDS.some((one) => one === name),
     );
-  return hasFields() && orElse(accept, false);
+  // A refinement has other properties, so their names would make the gate refuse all checks.
+  const isUnknown =
+    line.includes("--refines") && /--property|--skip-property|guarantees/.test(line.join(" "));
+  return !isUnknown && hasFields() && orElse(accept, false);
 }
 
 const COMMAND_ONLY = /--minimal-faults|--dump-graph/;
@@ -169,7 +184,7 @@ test.each(["--reduce", "--skip-idle"])("--only guarantees %s finds a deadlock", 
   await expect(assertHolds(inScratch("stuck.ts"), optionsOf(line))).rejects.toThrow("DEADLOCK");
 });
 
-describe.each(CLASSES)("$spec", { tags: "costly" }, ({ spec, code, excludedBy }) => {
+describe.each(CLASSES)("$spec", { tags: "costly" }, ({ spec, code, verdict, excludedBy }) => {
   const lines = LINES.filter((line) => !excludedBy.test(line.join(" ")));
 
   /** `--expect` and `--minimal-faults` have their own code for a finding. */
@@ -204,15 +219,14 @@ describe.each(CLASSES)("$spec", { tags: "costly" }, ({ spec, code, excludedBy })
 
   test("no check of a gate holds", () => {
     const fitting = lines.filter((line) => !COMMAND_ONLY.test(line.join(" ")) && fitsGate(line));
-    const unique = new Map(
-      fitting.map((line) => [JSON.stringify({ ...optionsOf(line), maxStates: undefined }), line]),
-    );
-    const checks = [...unique.values()].map((line, at) => ({
+    const all = fitting.map((line, at) => ({
       name: `${at} ${line.join(" ")}`,
       spec,
       ...(line.includes("--simulate") && { maxStates: 1000 }),
       ...optionsOf(line),
     }));
+    // A gate refuses two checks with one signature.
+    const checks = firstByKey(all, (check) => signatureOf({ ...check, expect: "holds" }));
     scratch.write(
       "dscheck.config.ts",
       `import { defineConfig } from "dscheck";\nexport default defineConfig(${JSON.stringify({ checks, reports: [] })});`,
@@ -220,6 +234,7 @@ describe.each(CLASSES)("$spec", { tags: "costly" }, ({ spec, code, excludedBy })
     const { stdout, stderr } = dscheck(["ci", "--format", "json"], scratch.directory);
     const rows: { name: string; verdict: string }[] = JSON.parse(stdout).checks;
     expect(rows, stderr).toHaveLength(checks.length);
-    expect(rows.filter(({ verdict }) => verdict === "holds").map(({ name }) => name)).toEqual([]);
+    expect(rows.find(({ name }) => name.endsWith("--only guarantees --reduce"))?.verdict).toBe(verdict);
+    expect(rows.filter((row) => row.verdict === "holds").map(({ name }) => name)).toEqual([]);
   }, 1_200_000);
 });

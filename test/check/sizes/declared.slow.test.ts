@@ -166,7 +166,7 @@ test('a row with a number settles the doubt that "any" may differ from a number'
 test("--only guarantees selects the same properties of an entry as a --property for each", () => {
   writeSpec({
     fields: 'checks: [{ parameters: { nodes: 2 }, only: "temporal" }],',
-    model: 'm.eventually("Never", (s) => s.get(count) < 0); m.guarantees(["Safe"]);',
+    model: 'm.fair("weak", "Work"); m.eventually("Never", (s) => s.get(count) < 0); m.guarantees(["Safe"]);',
   });
   const { code, rows } = rowsOf("--property", "Safe");
   expect(code).toBe(0);
