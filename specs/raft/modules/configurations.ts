@@ -190,9 +190,10 @@ export const configurations = (outsiders: number, areLearners: boolean): AnyFeat
 /** If only learners and non-members are up, no server may start an election. That is no deadlock of the protocol. */
 export function declareVotersDown(m: Model, cluster: Cluster, environment: Environment): void {
   const { nodes, server } = cluster as unknown as ClusterWith<Configurations>;
-  m.final("VotersAreDown", (s) =>
-    nodes.every((i) => environment.isDown(s, i) || !hasVote(configurationAt(s.get(server, i)), i)),
-  );
+  m.final("VotersAreDown", (s) => {
+    const up = nodes.filter((i) => !environment.isDown(s, i));
+    return up.size < nodes.size && up.every((i) => !hasVote(configurationAt(s.get(server, i)), i));
+  });
 }
 
 function declareProperties(m: Model, { nodes, server }: ClusterWith<Configurations>): void {
