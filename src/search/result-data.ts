@@ -146,7 +146,7 @@ export class ResultData {
     let depth = control[CONTROL.levelCount] - 1;
     if (depth > 0 && levels[2 * depth + 1] === 0) depth--;
     const isDecided = control[STUCK.isDecided] === 1;
-    const reachesFinal = isDecided && control[STUCK.needsOnlyStep] === 0 && control[STUCK.isExcused] === 0;
+    const mustEnd = isDecided && control[STUCK.needsOnlyStep] === 0;
     const actionNames = model.actions.map(({ name }) => name);
     const networks = [...model.learnedNetworks].map(({ name }) => name);
     const { rounds, keptTypes } = this.#options.plan.learned ?? FIRST_ATTEMPT;
@@ -158,7 +158,7 @@ export class ResultData {
       distinct,
       queued: distinct - this.total(STATS.expanded),
       boundTerminal: this.total(STATS.boundTerminal),
-      excused: reachesFinal ? 0 : this.total(STATS.excused),
+      excused: mustEnd ? control[STUCK.excusedCount] : this.total(STATS.excused),
       mayBeStuck: this.#options.deadlock && needsStuckRule(model) && !isDecided,
       depth,
       levels: Array.from({ length: depth + 1 }, (_, at) => levels[2 * at + 1]),

@@ -7,7 +7,7 @@ import { ask, supposing } from "../engine/evaluation/evaluate-spec.ts";
 import { Recorder } from "../engine/evaluation/observe.ts";
 import { overdueIn, typeOf } from "../engine/parts/client-calls.ts";
 import type { Check } from "../engine/properties/check.ts";
-import { type Parts, readerOf, Stepper, type Successor } from "../engine/step/stepper.ts";
+import { type Parts, Stepper, type Successor } from "../engine/step/stepper.ts";
 import { FinalSearch } from "../engine/stuck/final-search.ts";
 import type { Monitor } from "../spec/linearizable/monitor.ts";
 import { note } from "../spec/notes.ts";
@@ -105,26 +105,38 @@ function openWithoutFaults(stepper: Stepper, property: string, types: readonly s
   return [];
 }
 
-/** Call this if no state is final. A test that asks which nodes are down may be meant only for more crashes. */
+/** Notes the final tests that no state passes. Call this if the spec reaches no final state without faults. */
 export function noteNeverFinal(engine: Engine): void {
-  const { finals, building } = engine.model;
-  if (finals.length === 0) return;
-  const stepper = new Stepper(engine.values.declared);
-  const start = readerOf(engine.values.all(initialStates(engine)[0]));
-  const down = building.faults?.environment.down?.kind.name;
-  for (const of of finals) {
-    const recorder = new Recorder();
-    supposing(() => ask({ kind: "final", of }, {}, start, start, recorder));
-    const read = recorder.reads.map(({ slot }) => stepper.variableAt(slot));
-    // Without crashes, `isDown` reads no variable.
-    if (read.length === 0 || read.some((one) => (one.partOf ?? one).name === down)) continue;
+  for (const check of engine.checks.all) {
+    if (check.kind !== "final" || isOnlyForCrashes(engine, check) || isEverTrue(engine, check)) continue;
     note(
       "never-final",
-      of.name,
-      `No reachable state is final, so the protocol may never finish. Repair the protocol or the test ${of.name}, or raise the bounds`,
-      of.location,
+      check.name,
+      `No reachable state passes the test ${check.name} of m.final(), so the protocol may never finish. Repair the protocol or the test, or raise the bounds`,
+      check.question.of.location,
     );
   }
+}
+
+/** Whether the test is false at the start only because no node is down. Without crashes, `isDown` reads no variable. */
+function isOnlyForCrashes(engine: Engine, { question }: Check): boolean {
+  const stepper = new Stepper(engine.values.declared);
+  const start = engine.values.whole(initialStates(engine)[0]);
+  const down = engine.model.building.faults?.environment.down?.kind.name;
+  const recorder = new Recorder();
+  supposing(() => ask(question, {}, start, start, recorder));
+  const read = recorder.reads.map(({ slot }) => stepper.variableAt(slot));
+  return read.every((one) => (one.partOf ?? one).name === down);
+}
+
+function isEverTrue({ model, space, checks }: Engine, check: Check): boolean {
+  const ids = new Int32Array(model.slotCount);
+  for (let state = 0; state < space.table.roots.idCount; state++) {
+    if (!space.table.has(state)) continue;
+    space.table.load(state, ids);
+    if (checks.some(check, ids) === true) return true;
+  }
+  return false;
 }
 
 /** Notes the constraints that end every behaviour at its first step. */

@@ -7,7 +7,6 @@
  */
 import { Record as ImmutableRecord, isRecord } from "immutable";
 import { RuleError } from "../../spec/errors.ts";
-import { areBoundsRaised } from "../../spec/state/budgets.ts";
 import type { Operation } from "../../spec/state/made.ts";
 import type { StateMethodCall, ValueSource } from "../../spec/state/state.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
@@ -18,9 +17,6 @@ import { type FieldReader, proxyOf, RecordProxy } from "./record-proxy.ts";
 
 /** A pseudo-field for a value's record type or field names. These can vary, so SHAPE is read before any field. */
 export const SHAPE = "\u0000shape";
-
-/** With raised bounds, one evaluation may exceed them this often. So a loop that only `within` ends still ends. */
-const RAISED_TESTS_MAX = 64;
 
 /** A read of a slot in the state before (0) or after (1) a step. `field` is null for the whole part. */
 export interface Read {
@@ -180,10 +176,9 @@ export class ObservedSource implements ValueSource, FieldReader {
     return [...(this.#proxies?.values() ?? [])].includes(given);
   }
 
-  noteBound(bound: Bound, isWithin: boolean): boolean {
+  noteBound(bound: Bound, isWithin: boolean): void {
     if (isWithin) this.passedBound = true;
     else this.boundsHit.push(bound);
-    return isWithin || (areBoundsRaised.value && this.boundsHit.length <= RAISED_TESTS_MAX);
   }
 
   assertOpen(): void {

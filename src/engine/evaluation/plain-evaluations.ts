@@ -85,9 +85,7 @@ class PlainSource implements ValueSource {
     return this.#values.valueOf(slot, this.#parts.rename(this.#parts.kindAt[slot], id, this.#renaming));
   }
 
-  noteBound(_: unknown, isWithin: boolean): boolean {
-    return isWithin;
-  }
+  noteBound(): void {}
 
   assertOpen(): void {}
 }

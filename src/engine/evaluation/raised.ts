@@ -1,6 +1,6 @@
 /** Evaluates a spec as if its bounds were higher. Such a call belongs to no searched state, so it raises no doubt. */
 import { holdingObservations } from "../../spec/notes.ts";
-import { areBoundsRaised } from "../../spec/state/budgets.ts";
+import { heightsAbove } from "../../spec/state/budgets.ts";
 import { areSameOperations } from "../../spec/state/operations.ts";
 import { type ActionResult, evaluateAction, supposing } from "./evaluate-spec.ts";
 import { type Instance, messagesFor } from "./instances.ts";
@@ -11,8 +11,16 @@ export function unobserved<T>(body: () => T): T | null {
   return holdingObservations({ known: new Set(), hold() {} }, () => supposing(body));
 }
 
-export function evaluateRaised(instance: Instance, message: unknown, partAt: PartAt): ActionResult {
-  return areBoundsRaised.during(true, () => evaluateAction(instance, message, partAt));
+/** `height` is the greatest amount by which a test of `within` has exceeded its bound. */
+export function evaluateRaised(
+  instance: Instance,
+  message: unknown,
+  partAt: PartAt,
+): ActionResult & { readonly height: number } {
+  const heights: number[] = [];
+  const result = heightsAbove.during(heights, () => evaluateAction(instance, message, partAt));
+  // A spec may pass a fraction, or no number at all.
+  return { ...result, height: Math.ceil(Math.max(1, ...heights.filter(Number.isFinite))) };
 }
 
 /** Whether a higher bound may give an instance a further outcome. It does not if a guard after `within` is false. */

@@ -27,8 +27,14 @@ export interface RaisedStep {
   readonly argument: unknown;
   readonly fault: FaultKind | null;
   readonly to: RaisedState;
-  /** The names of the bounds, budgets and constraints that the step exceeds. */
+  /** The names of the bounds and budgets that the step exceeds. */
   readonly exceeds: readonly string[];
+  /** How far the step is above a bound; 0 within the bounds. */
+  readonly height: number;
+  /** The number of budgets of which it lacks something. */
+  readonly overdrafts: number;
+  /** Whether `to` breaks a constraint. */
+  readonly isOutside: boolean;
 }
 
 type Cache<T> = ReadCache<readonly number[], T>;
@@ -39,7 +45,7 @@ interface Write {
   readonly results: Map<number, number | Disabled>;
 }
 
-interface Effect extends Omit<RaisedStep, "to"> {
+interface Effect extends Omit<RaisedStep, "to" | "overdrafts" | "isOutside"> {
   readonly writes: readonly Write[];
 }
 
@@ -58,7 +64,7 @@ export class RaisedModel {
   readonly #effects: readonly Cache<readonly Cache<readonly Effect[]>[]>[];
   readonly #links: readonly (readonly [IgnoringLink, Cache<number>])[];
   readonly #isFinal: Cache<boolean>;
-  readonly #broken: Cache<readonly string[]>;
+  readonly #isOutside: Cache<boolean>;
 
   /** With `isSilent`, Byzantine nodes cast no vote. */
   constructor(stepper: Stepper, isSilent: boolean) {
@@ -72,10 +78,8 @@ export class RaisedModel {
     this.#isFinal = this.#cache((partAt) =>
       model.finals.some((of) => ask({ kind: "final", of }, {}, partAt) === true),
     );
-    this.#broken = this.#cache((partAt) =>
-      model.constraints.flatMap((of) =>
-        ask({ kind: "constraint", of }, {}, partAt) === true ? [] : of.name,
-      ),
+    this.#isOutside = this.#cache((partAt) =>
+      model.constraints.some((of) => ask({ kind: "constraint", of }, {}, partAt) !== true),
     );
   }
 
@@ -108,7 +112,9 @@ export class RaisedModel {
     return to.ids.flatMap((id, slot) => (id === from.ids[slot] ? [] : this.stepper.variableAt(slot)));
   }
 
-  #stepBy({ instance, argument, fault, writes, exceeds }: Effect, from: RaisedState): RaisedStep | null {
+  #stepBy(effect: Effect, from: RaisedState): RaisedStep | null {
+    const { instance, argument, fault, writes, height } = effect;
+    let { exceeds } = effect;
     const ids = [...from.ids];
     for (const write of writes) {
       const { slot } = write.operation;
@@ -121,9 +127,9 @@ export class RaisedModel {
     for (const [{ slot, receiver }, left] of this.#links)
       if (ids[slot] !== from.ids[slot] || ids[receiver] !== from.ids[receiver])
         ids[slot] = left.resultIn(ids);
-    const broken = this.#broken.resultIn(ids);
-    if (broken.length > 0) exceeds = [...exceeds, ...broken];
-    return { instance, argument, fault, exceeds, to: stateWith(ids) };
+    const overdrafts = exceeds.length - effect.exceeds.length;
+    const isOutside = this.#isOutside.resultIn(ids);
+    return { instance, argument, fault, exceeds, height, overdrafts, isOutside, to: stateWith(ids) };
   }
 
   #apply({ operation, results }: Write, part: number): number | Disabled {
@@ -164,15 +170,16 @@ function stateWith(ids: readonly number[]): RaisedState {
 
 /** Returns the outcomes within the bounds, and then those with higher bounds. */
 function effectsOf(instance: Instance, message: unknown, partAt: PartAt): Effect[] {
-  const effectsIn = ({ outcomes, boundsHit, error }: ActionResult, isRaised: boolean): Effect[] => {
+  const effectsIn = ({ outcomes, boundsHit, error }: ActionResult, height: number): Effect[] => {
     if (error !== null) throw error;
     return outcomes.map(({ operations, fault, argument }) => ({
-      ...{ instance, argument, fault },
+      ...{ instance, argument, fault, height },
       writes: operations.map((operation) => ({ operation, results: new Map() })),
-      exceeds: isRaised ? boundsHit.map(({ name }) => name) : [],
+      exceeds: height > 0 ? boundsHit.map(({ name }) => name) : [],
     }));
   };
   const usual = evaluateAction(instance, message, partAt);
-  const raised = usual.boundsHit.length > 0 ? effectsIn(evaluateRaised(instance, message, partAt), true) : [];
-  return [...effectsIn(usual, false), ...raised];
+  if (usual.boundsHit.length === 0) return effectsIn(usual, 0);
+  const raised = evaluateRaised(instance, message, partAt);
+  return [...effectsIn(usual, 0), ...effectsIn(raised, raised.height)];
 }

@@ -1,6 +1,7 @@
 /**
  * Finds the states that a model reaches within its limits, and whether a node is down in them. If a spec has its own actions
- * for crashes and restarts, only the path shows that: a node is down from its crash until its next restart.
+ * for crashes and restarts, only the path shows that: a node is down from its crash until its next restart. A crash
+ * may need several actions to restart all that it has stopped, so each of these actions has its own search.
  */
 import { isRestart } from "../../spec/faults/kinds.ts";
 import { isId } from "../../spec/values/ids.ts";
@@ -21,53 +22,61 @@ interface Visit {
   readonly outages: readonly Outage[];
 }
 
-export interface Reachable {
-  /** The keys of the states. */
-  readonly all: ReadonlySet<string>;
-  /** The keys of the states that some path reaches without an outage. */
-  readonly withoutOutage: ReadonlySet<string>;
-}
-
-export function reachableIn(model: RaisedModel): Reachable {
-  const keysByOutages = new Map<number, Set<string>>();
-  let count = 0;
+/** Returns the keys of the states in which the action `restart` has no outage to end. With null, returns those of all states. */
+export function reachableWithoutOutage(model: RaisedModel, restart: string | null): Set<string> {
+  const keysByOutages = new Map<number, Set<string>>([[0, new Set()]]);
   const isNew = ({ state: { key }, outages }: Visit): boolean => {
     const keys = keysByOutages.getOrInsertComputed(outages.length, () => new Set());
     return !keys.has(key) && keys.add(key).size > 0;
   };
-  const starts = model.stepper.initialStates().map((parts) => model.stateOf(parts));
-  let level: Visit[] = starts.map((state) => ({ state, outages: [] })).filter(isNew);
-  for (; level.length > 0 && count < STATES_MAX; count += level.length)
-    level = level.flatMap((visit) => visitsAfter(model, visit).filter(isNew).toArray());
-  return {
-    all: keysByOutages.values().reduce((all, keys) => all.union(keys)),
-    withoutOutage: keysByOutages.get(0)!,
+  const isRestarting = ({ instance: { action }, fault }: RaisedStep): boolean =>
+    action.name === restart && isRestart(kindOfOutcome(action, fault));
+  const outagesAfter = ({ state, outages }: Visit, step: RaisedStep): readonly Outage[] => {
+    if (isRestarting(step)) return withoutOutage(outages, outageOf(model, state, step));
+    const isCrash = restart !== null && isOwnCrash(step.instance.action, step.fault);
+    return isCrash ? withOutage(outages, outageOf(model, state, step)) : outages;
   };
+  // A node may be down from the start.
+  const startingIn = (state: RaisedState): Visit => {
+    const restarts = model.stepsFrom(state).filter(isRestarting);
+    const outages = restarts
+      .map((step) => outageOf(model, state, step))
+      .filter(({ slots }) => slots.length > 0);
+    return { state, outages: outages.reduce(withOutage, []) };
+  };
+  const visitsAfter = (visit: Visit): IteratorObject<Visit> =>
+    model
+      .stepsFrom(visit.state)
+      .filter(({ exceeds, isOutside }) => exceeds.length === 0 && !isOutside)
+      .map((step) => ({ state: step.to, outages: outagesAfter(visit, step) }));
+  let level = model.stepper
+    .initialStates()
+    .map((parts) => startingIn(model.stateOf(parts)))
+    .filter(isNew);
+  for (let count = 0; level.length > 0 && count < STATES_MAX; count += level.length)
+    level = level.flatMap((visit) => visitsAfter(visit).filter(isNew).toArray());
+  return keysByOutages.get(0)!;
 }
 
-function visitsAfter(model: RaisedModel, visit: Visit): IteratorObject<Visit> {
-  return model
-    .stepsFrom(visit.state)
-    .filter(({ exceeds }) => exceeds.length === 0)
-    .map((step) => ({ state: step.to, outages: outagesAfter(model, visit, step) }));
+function withOutage(outages: readonly Outage[], { node, slots }: Outage): readonly Outage[] {
+  const isKnown = outages.some((one) => one.node === node && one.slots.join() === slots.join());
+  return isKnown ? outages : [...outages, { node, slots }];
 }
 
-function outagesAfter(model: RaisedModel, { state, outages }: Visit, step: RaisedStep): readonly Outage[] {
-  const { action } = step.instance;
-  const isCrash = isOwnCrash(action, step.fault);
-  if (!isCrash && !isRestart(kindOfOutcome(action, step.fault))) return outages;
-  const node = nodeOf(step);
-  const slots = step.to.ids.flatMap((id, slot) =>
-    id === state.ids[slot] || model.stepper.variableAt(slot).role === "budget" ? [] : slot,
-  );
-  const isSame = (outage: Outage): boolean => outage.node === node && outage.slots.join() === slots.join();
-  if (isCrash) return outages.some(isSame) ? outages : [...outages, { node, slots }];
+function withoutOutage(outages: readonly Outage[], { node, slots }: Outage): readonly Outage[] {
   const ended = outages.findIndex((one) => one.node === node && one.slots.some((at) => slots.includes(at)));
   return ended < 0 ? outages : outages.toSpliced(ended, 1);
 }
 
-function nodeOf({ instance, argument }: RaisedStep): unknown {
+/** Returns the node and the changed slots of a crash or a restart. */
+function outageOf(
+  { stepper }: RaisedModel,
+  from: RaisedState,
+  { instance, argument, to }: RaisedStep,
+): Outage {
   const fields = argument as Record<string, unknown>;
   const values = instance.action.receive === null ? Object.values(fields) : [fields.to];
-  return values.find(isId) ?? values[0];
+  const isData = (slot: number): boolean => !["budget", "history"].includes(stepper.variableAt(slot).role);
+  const slots = to.ids.flatMap((id, slot) => (id !== from.ids[slot] && isData(slot) ? slot : []));
+  return { node: values.find(isId) ?? values[0], slots };
 }

@@ -442,7 +442,7 @@ function failureValueLines(violation: Violation, run: TracedModel, options: Text
   if (kind === "deadlock") {
     const why = violation.message === "" ? "No action is enabled" : "No step of the protocol has an effect";
     const heading = violation.cannotEnd
-      ? "No final state is reachable from this state:"
+      ? "The protocol cannot finish from this state:"
       : `${why} in this state:`;
     const remedy = notation() === undefined ? hang("", deadlockRemedy(violation, run), width) : [];
     return [paint.strong(heading), ...lastState(), ...remedy];

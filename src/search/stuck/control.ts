@@ -15,6 +15,6 @@ export const STUCK = controlRange(8, {
   isForward: 5,
   /** 1 once the short searches have ended. */
   isOver: 6,
-  /** 1 if the spec has thrown an error beyond its limits, so that a limit still excuses some states. */
-  isExcused: 7,
+  /** The number of states whose short search could not go beyond a limit. */
+  excusedCount: 7,
 });

@@ -38,7 +38,7 @@ export function stuckPhases(context: WorkerContext): Phases {
   return {
     [PHASE.reach]: {
       work: () => engine.space.run(reaching),
-      next: unlessEnded(() => (control[STUCK.isSwept] === 1 ? PHASE.settle : continueSweep(context))),
+      next: unlessEnded(() => (control[STUCK.isSwept] === 1 ? afterLevel(context) : continueSweep(context))),
     },
     [PHASE.settle]: {
       work: () => (context.barrier.rank === 0 ? untilStopped(settle) : undefined),
@@ -86,7 +86,7 @@ function afterSweeps(context: WorkerContext): PhaseId {
   const { model, memory, space } = engine;
   const [first, end] = rangeOf(memory, 0, space.table.roots.idCount);
   const mustEnd = memory.marks.subarray(first, end).includes(MARK.reaches);
-  if (!memory.marks.subarray(0, space.table.roots.idCount).includes(MARK.reaches)) noteNeverFinal(engine);
+  if (!mustEnd) noteNeverFinal(engine);
   control[STUCK.isSwept] = 1;
   control[STUCK.needsOnlyStep] = mustEnd ? 0 : 1;
   if (mustEnd ? hasTraitors(model.idSets) || !isAllMarked(engine) : hasHiddenFaults(model))
@@ -95,7 +95,14 @@ function afterSweeps(context: WorkerContext): PhaseId {
   return endExploration(context);
 }
 
-function settleLevel({ engine }: WorkerContext, depth: number): PhaseId {
+/** A level has steps within itself. Its marks would depend on the order of its states, unless the pass repeats. */
+function afterLevel(context: WorkerContext): PhaseId {
+  const { control } = context;
+  return control[STUCK.hasMarked] === 1 ? settleLevel(context, control[CONTROL.depth]) : PHASE.settle;
+}
+
+function settleLevel({ engine, control }: WorkerContext, depth: number): PhaseId {
+  control[STUCK.hasMarked] = 0;
   takeLevel(engine, depth);
   return PHASE.reach;
 }

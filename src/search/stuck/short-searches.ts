@@ -42,7 +42,7 @@ export class ShortSearches {
       throwIfStopped(this.#engine.memory);
       const reach = this.#rule.reachFrom(this.#engine.values.all(idsOf(this.#engine, state)));
       if (reach === "reaches" || reach === "excused") marks[state] = MARK.reaches;
-      if (reach === "excused") control[STUCK.isExcused] = 1;
+      if (reach === "excused") control[STUCK.excusedCount]++;
       if (reach === "stuck") this.#stuck = { state, depth };
     }
     return this.#stuck?.depth !== depth && this.#rule.work <= this.#workEnd;

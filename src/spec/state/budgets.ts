@@ -82,8 +82,16 @@ export type Exceeding = ReadonlyMap<Bound, number>;
 /** Collects the tests of lifted bounds that an action passes. */
 export const liftedTests = new Scoped<{ passed: BoundTest[]; exceeding: Exceeding } | null>(null);
 
-/** While this is set, `within` accepts an amount above its bound, and still reports that the bound was reached. */
-export const areBoundsRaised = new Scoped(false);
+/** While this is set, `within` accepts an amount above its bound, and adds the difference to this list. */
+export const heightsAbove = new Scoped<number[] | null>(null);
+
+/** One evaluation may exceed its bounds this often. So a loop that only `within` ends still ends. */
+const HEIGHTS_MAX = 128;
+
+/** Call this for an amount above its bound. */
+export function isWithinRaised({ limit }: Bound, amount: number): boolean {
+  return heightsAbove.value !== null && heightsAbove.value.push(amount - limit) <= HEIGHTS_MAX;
+}
 
 /** Gives all lifted bounds a limit, for a search that only looks for a counterexample. */
 export const liftedLimit = new Scoped<number>(Number.POSITIVE_INFINITY);

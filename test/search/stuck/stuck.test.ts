@@ -6,6 +6,7 @@ import { Stepper } from "../../../src/engine/step/stepper.ts";
 import { byzantineQuorum } from "../../../src/spec/byzantine.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
 import { takeObservations } from "../../../src/spec/notes.ts";
+import type { ModelValue } from "../../../src/spec/values/ids.ts";
 import { explore, modelOf } from "../../support/engine.ts";
 import { seedCount } from "../../support/full.ts";
 import { onDisk } from "../../support/resumption.ts";
@@ -66,14 +67,6 @@ describe("a lost job is a deadlock beside", () => {
       },
     ],
     [
-      "a constraint",
-      (m) => {
-        const term = m.cell<number>("term", 0);
-        m.action("Timeout", (s) => s.update(term, (n) => n + 1));
-        m.constraint("Small", (s) => s.get(term) <= 1);
-      },
-    ],
-    [
       "a heartbeat and a fault that would save it",
       (m, state) => {
         beating(m);
@@ -85,8 +78,8 @@ describe("a lost job is a deadlock beside", () => {
       (m) => {
         const nodes = m.scalarset("node", 1);
         const isDeaf = m.perNode("isDeaf", nodes, true);
-        const net = m.network<{ type: "Ask"; to: never }>("net", nodes, { kind: "set" });
-        m.action("Ask", { to: nodes }, (s, { to }) => s.send(net, { type: "Ask", to: to as never }));
+        const net = m.network<{ type: "Ask"; to: ModelValue<"node"> }>("net", nodes, { kind: "set" });
+        m.action("Ask", { to: nodes }, (s, { to }) => s.send(net, { type: "Ask", to }));
         m.receive("Answer", net, "Ask", (s) => s);
         m.ignore(net, isDeaf as never, (deaf) => deaf === true);
       },
@@ -138,6 +131,51 @@ test("a bound still excuses a state if the spec throws beyond it", () => {
   expect(explore(modelOf(declare))).toMatchObject({ violations: [], excused: 1, mayBeStuck: false });
 });
 
+test("a constraint excuses a state, because no search beyond it is complete", () => {
+  const declare = job((m) => {
+    const term = m.cell<number>("term", 0);
+    m.action("Timeout", (s) => s.update(term, (n) => n + 1));
+    m.constraint("Small", (s) => s.get(term) <= 1);
+    beating(m);
+  });
+  expect(explore(modelOf(declare))).toMatchObject({ violations: [], excused: 2, mayBeStuck: false });
+});
+
+test("one higher term is enough, however many nodes must enter it", () => {
+  const declare = job((m, state) => {
+    const nodes = m.scalarset("node", 7);
+    const [term, most] = [m.perNode<ModelValue, number>("term", nodes, 0), m.bound("most", 0)];
+    m.action(
+      "Timeout",
+      { i: nodes },
+      (s, { i }) => s.within(most, s.get(term, i) + 1) && s.update(term, i, (n) => n + 1),
+    );
+    m.action("Save", (s) => nodes.every((i) => s.get(term, i) === 1) && s.set(state, "done"));
+  });
+  expect(stuckAfter(declare)).toBeNull();
+});
+
+test("a node that is down from the start, or in two of its parts, may restart", () => {
+  const declare: Declare = (m) => {
+    const [parts, state] = [
+      ["disk", "agent"].map((name) => m.cell<boolean>(name, name === "disk")),
+      stateOf(m),
+    ];
+    const crashes = m.faultBudget("crashes", 1);
+    m.action("Crash", (s) => parts.reduce((next, isUp) => next.set(isUp, false), s.spend(crashes)), {
+      fault: "crash",
+    });
+    for (const [at, isUp] of parts.entries())
+      m.action(`Restart${at}`, (s) => !s.get(isUp) && s.set(isUp, true), { fault: "restart" });
+    m.action("Wait", (s) => s.get(state) === "new" && s.set(state, "waiting"));
+    m.action("Cancel", (s) => s.get(state) === "new" && s.set(state, "done"));
+    m.action("Finish", (s) => parts.every((isUp) => s.get(isUp)) && s.set(state, "done"));
+    m.final("Done", (s) => s.get(state) === "done");
+    beating(m);
+  };
+  expect(stuckAfter(declare)).toBeNull();
+});
+
 test("the message names the actions that still run, and the limits that were raised", () => {
   const declare = job((m) => {
     const [asked, requests] = [m.cell<number>("asked", 0), m.budget("requests", 1)];
@@ -147,7 +185,7 @@ test("the message names the actions that still run, and the limits that were rai
     {
       cannotEnd: true,
       message:
-        "without a further fault, the protocol can take only Ask, and reaches no final state, even in a short search with requests raised",
+        "without a further fault, the protocol can still take Ask, but reaches no final state, even in a short search with requests raised",
     },
   ]);
 });
@@ -186,6 +224,18 @@ describe("a spec that reaches no final state without faults", () => {
       m.final("AllDown", (s) => nodes.every((i) => faults.isDown(s, i)));
     };
     expect(doubtsOf(declare)).toEqual([]);
+  });
+
+  test("gets a doubt if crashes are only a part of its test, or only another test passes", () => {
+    const declare: Declare = (m) => {
+      const nodes = m.scalarset("node", 2);
+      const [isAwake, isDone] = [m.perNode("isAwake", nodes, false), m.perNode("isDone", nodes, false)];
+      m.action("Turn", { i: nodes }, (s, { i }) => s.update(isAwake, i, (was) => !was));
+      const faults = m.faults(nodes, { crash: 1 });
+      m.final("Done", (s) => nodes.every((i) => faults.isDown(s, i) || s.get(isDone, i)));
+      m.final("SomeDown", (s) => nodes.some((i) => faults.isDown(s, i)));
+    };
+    expect(doubtsOf(declare)).toEqual(["never-final"]);
   });
 
   test("gets a doubt otherwise", () => {
