@@ -59,6 +59,7 @@ export function versionThread(
   return {
     source,
     label,
+    notePolicy,
     call,
     check,
     notes: log.notes,

@@ -16,7 +16,7 @@ import { keysText } from "../../check/options/repeat-keys.ts";
 import { dismissSpecError } from "../../engine/evaluation/evaluate-spec.ts";
 import { offForObserved } from "../../engine/ignore/ignore-off.ts";
 import { Stepper } from "../../engine/step/stepper.ts";
-import type { TraceStep, Violation } from "../../engine/step/trace.ts";
+import type { FirstDifference, TraceStep, Violation } from "../../engine/step/trace.ts";
 import { traceStep } from "../../engine/step/trace-step.ts";
 import { suitsReduce, whyNotReduced } from "../../reduce/reduce-off.ts";
 import { readPrinted } from "../../sanitizer/printed.ts";
@@ -187,6 +187,15 @@ export async function cutStep(
 ): Promise<CutStep | null> {
   const { cutStepOf } = await import("./repair/cut-trace.ts");
   return cutStepOf(sizedModelOf(given)!.model, failure, oldActions);
+}
+
+/** Returns the first step of another version's trace that differs here, or null. */
+export async function differingStep(
+  given: GivenParameters,
+  { trace }: Violation,
+): Promise<FirstDifference | null> {
+  const { firstDifference } = await import("../../check/compare/first-difference.ts");
+  return firstDifference(sizedModelOf(given)!.model, trace);
 }
 
 /** Returns the values that a search gives to the parameters which have another default in a simulation. */

@@ -29,7 +29,6 @@ import {
   weakerAnnotations,
 } from "./change/change-text.ts";
 import { type CiRow, isUnfinished, verdictLabel } from "./gate-text.ts";
-import { type Uncovered, uncoveredIn, uncoveredText } from "./uncovered.ts";
 
 export async function ciJunit(rows: readonly CiRow[]): Promise<string> {
   const { junitDocument } = await import("../../report/formats/junit.ts");
@@ -96,7 +95,6 @@ export function ciAnnotations(rows: readonly CiRow[], change: ChangeReport | nul
   const kinds = [
     ofChecks.filter(({ level }) => level === "error"),
     change === null ? [] : weakerAnnotations(change),
-    uncoveredIn(rows).map(uncoveredAnnotation),
     warningsAtChecks(rows, ({ fellBack }) => (fellBack === undefined ? [] : [fellBack])),
     warningsAtChecks(rows, ({ good, input }) => (good ? toleratedInWords(input!.result) : [])),
     change === null ? [] : branchAnnotations(change),
@@ -110,10 +108,6 @@ export function ciAnnotations(rows: readonly CiRow[], change: ChangeReport | nul
   return groups(ranked, (one) => annotationLine({ ...one, command: null }))
     .map(([first, ...others]) => `${annotationLine(first, others.length)}\n`)
     .join("");
-}
-
-function uncoveredAnnotation(uncovered: Uncovered): Annotation {
-  return atCheck(uncovered.row, "warning", "No check covers a property", uncoveredText(uncovered));
 }
 
 /** A check that met its expectation contributes only warnings and assumptions, and no warning that it has stopped. */
@@ -163,7 +157,6 @@ export function ciMarkdown(
     `# dscheck: ${end}`,
     "",
     ...(change === null ? [] : changeMarkdown(change, bytesMax / 8)),
-    ...uncoveredIn(rows).flatMap((one) => [`**Warning:** ${escaped(uncoveredText(one))}`, ""]),
     ...rows.flatMap(({ name, fellBack }) =>
       fellBack ? [`**Warning:** ${escaped(`${name}: ${fellBack}`)}`, ""] : [],
     ),

@@ -8,6 +8,7 @@ import { closedGaps } from "./coverage/gaps.ts";
 import type { CiRow } from "./gate-text.ts";
 import type { CiCheck } from "./recorded-check.ts";
 import type { LookedUp } from "./run-check.ts";
+import { UNCOVERED } from "./uncovered.ts";
 
 /** Returns the check with the flags `--strict` and `--allow-note` added to its own fields. */
 export function withNoteFlags(check: CiCheck, flags: GivenNotePolicy | undefined): CiCheck {
@@ -31,7 +32,7 @@ export function concludedRow(
   };
   const policy = {
     ...policyFor(check.path, given),
-    kinds: FAILING_GAPS,
+    kinds: { ...FAILING_GAPS, [UNCOVERED]: true },
     settled: [...allowedGaps(check), ...ids],
   };
   const input = concluded(withTypes(row.input, types), policy);

@@ -8,6 +8,7 @@
  * not know the commands that print its results.
  */
 
+import type { Note } from "../../report/notes.ts";
 import { FAILING_GAPS } from "./coverage/coverage.ts";
 import { mayClose, openGaps } from "./coverage/gaps.ts";
 import { BoundAdviser } from "./coverage/raised-bounds.ts";
@@ -22,6 +23,7 @@ import { notRun } from "./rows.ts";
 import type { CiOptions, LookedUp } from "./run-check.ts";
 import { scenarioNotRun, scenarioRow } from "./scenarios/scenarios.ts";
 import { isOutgrown, rowWithSmallerSettings } from "./smaller.ts";
+import { uncoveredDoubts } from "./uncovered.ts";
 
 const NOT_SELECTED = "the command names other checks";
 
@@ -54,6 +56,8 @@ class GateRun {
   readonly #adviser: BoundAdviser;
   /** The checks that have run or come from the cache, by index, before their gaps are judged. */
   readonly #results = new Map<number, CiRow>();
+  /** The uncovered properties that a check has reported. */
+  readonly #uncovered = new Set<string>();
   #startedAt = performance.now();
 
   constructor(checks: readonly LookedUp[], options: CiOptions) {
@@ -114,7 +118,19 @@ class GateRun {
     if (open.length > 0 && this.#options.signal.aborted) return notRun(check, "interrupted");
     const searched = row.fellBack === undefined ? check : boundedCheck(check);
     const raisable = open.filter(({ kind }) => kind in FAILING_GAPS);
-    return concludedRow(row, looked, others, await this.#adviser.adviceFor(searched, row.input, raisable));
+    const advice = await this.#adviser.adviceFor(searched, row.input, raisable);
+    const { run } = row.input;
+    const notes = [...(run.notes ?? []), ...this.#newUncovered(row)];
+    return concludedRow({ ...row, input: { ...row.input, run: { ...run, notes } } }, looked, others, advice);
+  }
+
+  /** An uncovered property fails the first check after which that is certain. Until a check has run, its options count. */
+  #newUncovered({ file }: CiRow): Note[] {
+    const rows = this.#checks.map(({ check }) => this.#results.get(check.index) ?? notRun(check, null));
+    const doubts = uncoveredDoubts(rows.filter((row) => row.file === file));
+    const added = doubts.filter(({ id }) => !this.#uncovered.has(`${file} ${id}`));
+    for (const { id } of added) this.#uncovered.add(`${file} ${id}`);
+    return added;
   }
 
   #whySkipped(one: Pick<CiCheck, "name" | "simulate">): string | null {

@@ -25,7 +25,7 @@ export interface NextStep {
 
 export interface CiRow
   extends Pick<CiCheck, "index" | "name" | "signature" | "expect" | "place" | "at">,
-    Pick<CiCheck, "properties" | "skipProperties" | "only" | "reduce" | "simulate"> {
+    Pick<CiCheck, "properties" | "skipProperties" | "only" | "reduce" | "simulate" | "allowNotes"> {
   /** The spec's path as shown to the user. */
   readonly file: string;
   /** The result, as input for reports; null if the check was not run and has no cached result, or a scenario passed. */

@@ -13,7 +13,7 @@ import { EXECUTED, SWITCH } from "./switched-source.ts";
 export interface ActiveMutants {
   readonly inRules: number | null;
   /** This mutant is active in properties and in the functions of histories. */
-  readonly inProperties?: number;
+  readonly inProperties?: number | null;
 }
 
 const RULES: ReadonlySet<FunctionKind | undefined> = new Set(["action", "change"] as const);

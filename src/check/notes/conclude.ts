@@ -36,6 +36,7 @@ const UNTESTED = [
   "never-enabled",
   "vacuous",
   "no-property",
+  "uncovered",
   "unwritten",
   "constraint",
   "unreturned",

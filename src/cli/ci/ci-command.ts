@@ -34,7 +34,7 @@ import { type CiOptions, type LookedUp, lookUp } from "../../changes/gate/run-ch
 import { walkFlagsOf, withWalkFlags } from "../../changes/gate/simulation.ts";
 import { withSizes } from "../../changes/gate/sizes/sizes.ts";
 import { ciTypes } from "../../changes/gate/type-checks.ts";
-import { uncoveredIn, uncoveredText } from "../../changes/gate/uncovered.ts";
+import { uncoveredIn } from "../../changes/gate/uncovered.ts";
 import { repositoryRoot } from "../../changes/revisions/git.ts";
 import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { givenWords, rawOptions, resources } from "../../check/command-line/raw-options.ts";
@@ -163,20 +163,19 @@ async function conclude(
   const annotations = reportToGithub(rows, files, config.reportDirectory, overview, process.env);
   for (const { place, name, input } of rows.filter(isWrongConfig))
     warn(`${place}: ${name}: ${input?.report.error?.message}`);
-  const uncovered = uncoveredIn(rows);
   if (json) {
     const shownBase = base === null ? null : { revision: base.revision, commit: base.commit };
     const changes = change && { changes: change.changes, branches: change.branches, mutants: change.mutants };
     const skipped = config.skippedSizes.length > 0 && { skippedSizes: config.skippedSizes };
     const head = { config: displayPath(config.file), base: shownBase, ...changes, ...skipped };
-    const gaps = uncovered.map(({ row, properties }) => ({ spec: row.file, properties }));
-    const warnings = gaps.length > 0 && { uncovered: gaps };
+    const uncovered = uncoveredIn(rows);
+    const warnings = uncovered.length > 0 && { uncovered };
     await print(documentText({ ...head, ...ciReport(rows, files, isTooWeak), ...warnings, exitCode }));
     // Write annotations to standard error, where GitHub also reads them, to keep standard output pure JSON.
     process.stderr.write(annotations);
   } else {
     const reports = `Reports are in ${displayPath(config.reportDirectory)}\n`;
-    const warnings = [...(change === null ? [] : branchWarnings(change)), ...uncovered.map(uncoveredText)];
+    const warnings = change === null ? [] : branchWarnings(change);
     const warned = warnings.flatMap((text) => hang("Warning: ", text, width())).map(colours.unsure);
     const colour = isTooWeak ? colours.bad : colours.unsure;
     const separator = overview.end.length > width() ? ";\n" : "; ";

@@ -145,6 +145,16 @@ export function isFieldOfAny(field: string): boolean {
   return allFields.has(field);
 }
 
+/** Set while this thread decodes the states of another version of the spec, whose records may have more or fewer fields. */
+export const acceptsOtherFields = new Scoped(false);
+
 export function findRecordType(name: string, fields: readonly string[]): RecordType | undefined {
-  return byKey.get(keyOf(name, fields));
+  const exact = byKey.get(keyOf(name, fields));
+  if (exact !== undefined || !acceptsOtherFields.value) return exact;
+  const given = new Set(fields);
+  return byKey
+    .values()
+    .find(
+      (type) => type.name === name && (given.isSubsetOf(type.fieldSet) || given.isSupersetOf(type.fieldSet)),
+    );
 }

@@ -47,9 +47,9 @@ export interface Declaration {
   readonly helpers: Readonly<Record<string, string>>;
   /** Equal for two declarations whose code, with the helpers, differs only in names and wording. */
   readonly shape: string;
-  /** Equal for two declarations whose code is only rearranged. */
-  readonly operations: string;
-  /** The state variables, fields and strings of that code, in their order. Its shape and operations leave them out. */
+  /** The shapes of the histories that it reads. A state has only their values, and not their functions. */
+  readonly histories: readonly string[];
+  /** The state variables, fields and strings of that code, in their order. Its shape leaves them out. */
   readonly names: readonly string[];
   /** The shapes of the assertions in that code. */
   readonly assertions: readonly string[];

@@ -24,7 +24,7 @@ interface NamedDeclaration {
 }
 
 /** The code of one declaration. */
-type Code = Pick<Declaration, "text" | "helpers" | "shape" | "operations" | "names" | "assertions">;
+type Code = Pick<Declaration, "text" | "helpers" | "shape" | "histories" | "names" | "assertions">;
 
 type CodeOf = (kind: string, name: string) => Code;
 
@@ -56,7 +56,7 @@ export function declarationsOf(bundle: Bundle, model: Model): Declaration[] {
 }
 
 function plainCode(text: string): Code {
-  return { text, helpers: {}, shape: text, operations: text, names: [], assertions: [] };
+  return { text, helpers: {}, shape: text, histories: [], names: [], assertions: [] };
 }
 
 function codeInTypeScript(bundle: Bundle, model: Model): CodeOf {
@@ -65,6 +65,10 @@ function codeInTypeScript(bundle: Bundle, model: Model): CodeOf {
   const names = { ...namesAmong(texts, model), original: originalNamesIn(bundle) };
   const shapes = new Shapes(names);
   const plain = normalizerFor(names.original);
+  const codeHashOf = (code: readonly string[]): string => {
+    const { shape, names: read } = shapes.of(code, "");
+    return hashOf(JSON.stringify([shape, read]));
+  };
   let besideNames: Helpers | undefined;
   return (kind, name) => {
     const own = texts.filter((one) => one.kind === kind && one.name === name).map(({ text }) => text);
@@ -73,17 +77,21 @@ function codeInTypeScript(bundle: Bundle, model: Model): CodeOf {
       own.push(...(besideNames.get(name) ?? []));
     }
     const pieces = [...new Set(own)];
-    const { shape, operations, helpers, names: read } = shapes.of(pieces, name);
+    const { shape, helpers, names: read } = shapes.of(pieces, name);
     const used = helpers.map((helper) => [helper, names.helpers.get(helper)!] as const);
     return {
       text: plain(pieces.join("\n")),
       helpers: Object.fromEntries(used.map(([helper, code]) => [plain(helper), plain(code.join("\n"))])),
       shape: hashOf(shape),
-      operations: hashOf(JSON.stringify(operations)),
+      histories: used.flatMap(([, code]) => (isHistory(code) ? codeHashOf(code) : [])),
       names: read,
       assertions: shapes.ofAssertions([...pieces, ...used.flatMap(([, code]) => code)]).map(hashOf),
     };
   };
+}
+
+function isHistory(code: readonly string[]): boolean {
+  return code.some((piece) => piece.includes(".history("));
 }
 
 function codeInTla({ inputs }: Bundle): CodeOf {

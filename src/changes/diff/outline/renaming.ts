@@ -8,7 +8,7 @@
 
 import { firstByKey } from "../../../base/maps.ts";
 import { parseJavaScript, partsOf, type SyntaxNode } from "../../../sanitizer/lint/syntax.ts";
-import { type FormerNames, stateName } from "../../mutate/evidence/former-names.ts";
+import { type FormerNames, formerVariable } from "../../mutate/evidence/former-names.ts";
 import type { Declaration, Outline, UnplacedChange } from "./change.ts";
 
 type Group = readonly string[];
@@ -98,11 +98,9 @@ export function halfRenamed(before: readonly Declaration[], after: readonly Decl
 /** Returns an outline of the new version under the names of the old one. Declarations keep their own names. */
 export function withFormerNames<One extends Outline>(outline: One, former: FormerNames): One {
   const formerOf = (name: string): string => former.get(name) ?? name;
-  const ofSetting = (name: string): string =>
-    former.get(stateName(name))?.slice(stateName("").length) ?? formerOf(name);
   return {
     ...outline,
     declarations: outline.declarations.map((one) => ({ ...one, names: one.names.map(formerOf) })),
-    limits: new Map([...outline.limits].map(([name, setting]) => [ofSetting(name), setting])),
+    limits: new Map([...outline.limits].map(([name, setting]) => [formerVariable(former, name), setting])),
   };
 }

@@ -1,9 +1,6 @@
 /**
  * The shape of a declaration is its code and that of its helpers, without the names of variables and functions. So a
  * renaming leaves the shape equal. Its state variables, fields and strings form a list beside it (renaming.ts).
- *
- * Its operations are the operators, constants and branches of that code, in no order. They stay equal if code is
- * only rearranged, as when an expression becomes a function.
  */
 
 import { ParsedModule } from "../../../sanitizer/lint/parsed-module.ts";
@@ -21,7 +18,6 @@ export interface ShapeNames {
 
 export interface DeclarationShape {
   readonly shape: string;
-  readonly operations: readonly string[];
   readonly names: readonly string[];
   /** The helpers that the code uses, directly or not. */
   readonly helpers: readonly string[];
@@ -31,13 +27,8 @@ export interface DeclarationShape {
 interface ShapeWriter {
   /** Returns the text for a name that a piece of code uses, but does not declare. */
   readonly nameText: (name: string) => string;
-  readonly operations: string[];
   readonly names: string[];
 }
-
-/** These nodes only connect operations. */
-const SCAFFOLD =
-  /^(Program|(Expression|Block|Return)Statement|Variable(Declaration|Declarator)|Function(Declaration|Expression)|(ArrowFunction|Call|Member)Expression)$/;
 
 const OMITTED_FIELDS = new Set(["start", "end", "range", "raw", "shorthand"]);
 
@@ -85,7 +76,6 @@ export class Shapes {
   #withHelpers(write: (writer: ShapeWriter) => string[]): DeclarationShape {
     const { helpers, state, original } = this.#names;
     const used: string[] = [];
-    const operations: string[] = [];
     const names: string[] = [];
     const nameText = (name: string): string => {
       if (helpers.has(name)) {
@@ -93,14 +83,13 @@ export class Shapes {
         return `helper ${used.indexOf(name)}`;
       }
       if (state.has(name)) names.push(stateName(state.get(name)!));
-      operations.push(state.has(name) ? "state" : original(name));
-      return operations.at(-1)!;
+      return state.has(name) ? "state" : original(name);
     };
-    const writer = { nameText, operations, names };
+    const writer = { nameText, names };
     const texts = write(writer);
     // The list grows while it is read.
     for (const name of used) texts.push(...helpers.get(name)!.map((piece) => this.#textOf(piece, writer)));
-    return { shape: texts.join("\n"), operations: operations.sort(), names, helpers: used };
+    return { shape: texts.join("\n"), names, helpers: used };
   }
 
   #textOf(piece: string, writer: ShapeWriter): string {
@@ -111,7 +100,6 @@ export class Shapes {
         ? `${this.#names.original(String(value))} ${writer.nameText(String(value))}`
         : (value ?? label),
     );
-    writer.operations.push(words.join(" "));
     return words.join(" ");
   }
 
@@ -127,11 +115,7 @@ export class Shapes {
   }
 }
 
-function serialized(
-  module: ParsedModule,
-  root: SyntaxNode,
-  { nameText, operations, names }: ShapeWriter,
-): string {
+function serialized(module: ParsedModule, root: SyntaxNode, { nameText, names }: ShapeWriter): string {
   const locals: object[] = [];
   const textOf = (identifier: NodeOf<"Identifier">): string => {
     const variable = module.variableOf(identifier);
@@ -152,17 +136,8 @@ function serialized(
       names.push(part.value);
       return "string";
     }
-    if (typeof part?.type === "string") operations.push(...operationOf(part));
     return part;
   });
-}
-
-function operationOf(node: SyntaxNode): string[] {
-  // The piece of a helper that is a variable has the form of an assignment.
-  if (SCAFFOLD.test(node.type) || (node.type === "AssignmentExpression" && node.start === 0)) return [];
-  if (node.type === "Literal") return [`constant ${node.raw}`];
-  if (node.type === "TemplateElement") return [`text ${node.value.raw}`];
-  return ["operator" in node ? `${node.type} ${node.operator}` : node.type];
 }
 
 /** Removes the wording from the options of a declaration, which is a call at the top of its piece. */

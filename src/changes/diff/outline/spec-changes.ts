@@ -9,15 +9,13 @@ import type { Declaration, GateSetting, Outline, UnplacedChange } from "./change
 
 export interface DeclarationChange extends UnplacedChange {
   readonly location: Place | null;
-  /** Set for a property whose name alone has changed. */
+  /** Set for a property or a fault action whose name alone has changed. */
   readonly formerName?: string;
-  /** Set for an edited declaration that has the same operations, in another arrangement. */
-  readonly isRearranged?: true;
 }
 
 /**
  * Compares the declarations of a spec. Each list has those of several checks, which may declare different things.
- * An edited property counts as weaker here. If it is only rearranged, mutants may show that it is not (src/changes/mutate/evidence).
+ * An edited property counts as weaker here. Its answers may show that it is not (src/changes/mutate/evidence).
  */
 export function declarationChanges(
   before: readonly Declaration[],
@@ -26,7 +24,7 @@ export function declarationChanges(
   const oldActions = before.filter(({ kind }) => kind === "action").map(({ name }) => name);
   const hasFewerAssertions = assertionTotal(after) < assertionTotal(before);
   const pairs = changedPairs([before, after], codeByName).filter(isEdited);
-  return withRenamedProperties(pairs).map((pair) => {
+  return withRenamed(pairs).map((pair) => {
     const { kind, name } = (pair.new ?? pair.old)!;
     const change = changeOf(pair, "changed");
     const location = after.find((one) => one.kind === kind && one.name === name)?.location ?? null;
@@ -51,7 +49,6 @@ export function declarationChanges(
       detail: loss ?? helpersText(pair),
       isWeaker: isWeaker || loss !== null,
       location,
-      ...(pair.old?.operations === pair.new?.operations && { isRearranged: true as const }),
     };
   });
 }
@@ -70,37 +67,46 @@ export function isEditedProperty({ kind, change, isWeaker }: UnplacedChange): bo
   return kind === "property" && change === "changed" && isWeaker;
 }
 
-/** Returns the edited properties if no action has changed. A further parameter could switch one off in another model. */
-export function rewordedProperties(
+/**
+ * Returns the edited properties whose answers on the old states say everything about the edit. They keep the functions of their
+ * histories. They also read no further parameter, and nothing that the old version lacks, which could switch them off elsewhere.
+ */
+export function comparableProperties(
   changes: readonly UnplacedChange[],
   before: readonly Outline[],
   after: readonly Outline[],
 ): string[] {
-  if (changes.some(({ kind }) => kind.endsWith("action"))) return [];
-  const parametersOf = (property: string, outlines: readonly Outline[]): string[] =>
+  const known = new Set(before.flatMap(({ nameGroups }) => nameGroups.flat()));
+  const added = new Set(after.flatMap(({ nameGroups }) => nameGroups.flat())).difference(known);
+  const inputsOf = (property: string, outlines: readonly Outline[]): string[] =>
     outlines.flatMap(({ declarations, parameters }) =>
-      declarations.flatMap(({ kind, name, names }) =>
-        kind === "property" && name === property ? names.filter((one) => parameters.has(one)) : [],
-      ),
+      declarations
+        .filter(({ kind, name }) => kind === "property" && name === property)
+        .flatMap(({ names, histories }) => [
+          ...histories,
+          ...names.filter((one) => parameters.has(one) || added.has(one)),
+        ]),
     );
   return changes
     .filter(isEditedProperty)
     .map(({ name }) => name)
-    .filter((name) => parametersOf(name, after).every((one) => parametersOf(name, before).includes(one)));
+    .filter((name) => new Set(inputsOf(name, after)).isSubsetOf(new Set(inputsOf(name, before))));
 }
 
 /** Returns the new name of each renamed property. */
 export function renamingIn(changes: readonly DeclarationChange[]): Map<string, string> {
   return new Map(
-    changes.flatMap(({ formerName, name }) => (formerName === undefined ? [] : [[formerName, name]])),
+    changes.flatMap(({ kind, formerName, name }) =>
+      kind === "property" && formerName ? [[formerName, name]] : [],
+    ),
   );
 }
 
-/** Joins a removed property and an added one if they have the same shape, which no other one has. */
-function withRenamedProperties(pairs: readonly PairedItem<Code>[]): PairedItem<Code>[] {
+/** Joins a removed property or fault action and an added one if they have the same shape, which no other one has. */
+function withRenamed(pairs: readonly PairedItem<Code>[]): PairedItem<Code>[] {
   const keyOf = (pair: PairedItem<Code>): unknown => {
     const { kind, shape } = (pair.new ?? pair.old)!;
-    return kind === "property" && changeOf(pair, null) !== null ? shape : pair;
+    return WEAKENING[kind].includes("removed") && changeOf(pair, null) !== null ? `${kind} ${shape}` : pair;
   };
   return groups(pairs, keyOf).flatMap((same) => {
     const [removed, added] = same;
@@ -140,7 +146,7 @@ const WEAKENING: Readonly<Record<string, readonly UnplacedChange["change"][]>> =
   "accepted doubt": ["added"],
 };
 
-type Code = Omit<Declaration, "location" | "names" | "assertions">;
+type Code = Omit<Declaration, "location" | "names" | "assertions" | "histories">;
 
 function codeByName(declarations: readonly Declaration[]): [string, Code][] {
   const keyOf = ({ kind, name }: Declaration): string => `${kind} ${name}`;
@@ -150,9 +156,8 @@ function codeByName(declarations: readonly Declaration[]): [string, Code][] {
       [...new Set(same.map((one) => partsOf(one).join("\n")))].sort().join("\n");
     const text = joined((one) => [one.text]);
     const shape = joined((one) => [one.shape, ...one.names]);
-    const operations = joined((one) => [one.operations, ...one.names.toSorted()]);
     const helpers = Object.fromEntries(same.flatMap((one) => Object.entries(one.helpers)).sort());
-    return [keyOf(same[0]), { kind, name, text, helpers, shape, operations }];
+    return [keyOf(same[0]), { kind, name, text, helpers, shape }];
   });
 }
 

@@ -1,4 +1,4 @@
-/** Explains a bug by the first step of its trace that differs in the repair. The verdict does not depend on this. */
+/** Explains a bug by the first step of its trace that differs in the repair. */
 
 import { interrupted } from "../../../base/os/interrupt.ts";
 import { withComparison } from "../../../check/compare/compare.ts";
@@ -6,6 +6,7 @@ import { withValues } from "../../../check/options/changes.ts";
 import type { EffectDifference } from "../../../engine/step/trace.ts";
 import { comparisonSentences } from "../../../report/difference.ts";
 import { inNotation } from "../../../report/notation.ts";
+import type { RunInfo } from "../../../report/run-info.ts";
 import { effectRows } from "../../../report/text/trace-text.ts";
 import type { RepairCause } from "./repair-report.ts";
 import type { CheckedSubject, ParameterOverrides, VersionUnderTest } from "./subject.ts";
@@ -24,19 +25,21 @@ export async function causeOf(
   const [{ comparison, trace }] = compared.violations;
   if (comparison === undefined || !("step" in comparison)) return null;
   const { step } = comparison;
-  const historyOf = (effect: EffectDifference): string | undefined =>
-    run.declared.variables.find(
-      ({ name, role }) => role === "history" && "path" in effect && name === /^[^.[]*/.exec(effect.path)![0],
-    )?.name;
-  const histories = comparison.effects.map(historyOf);
-  const isOfHistories = histories.length > 0 && histories.every((name) => name !== undefined);
+  const histories = onlyHistories(run, comparison.effects);
   return inNotation(run, () => {
     const rows = effectRows(trace[step], trace[step - 1], run.networks, true);
     return {
       step,
       story: comparisonSentences(comparison, trace),
       effects: [...rows.messages, ...rows.changes],
-      ...(isOfHistories && { histories: [...new Set(histories)] }),
+      ...(histories.length > 0 && { histories }),
     };
   });
+}
+
+/** Returns the histories in which a step differs; nothing if it differs in anything else. */
+export function onlyHistories({ declared }: RunInfo, effects: readonly EffectDifference[]): string[] {
+  const histories = declared.variables.flatMap(({ name, role }) => (role === "history" ? name : []));
+  const names = effects.map((effect) => ("path" in effect ? /^[^.[]*/.exec(effect.path)![0] : ""));
+  return names.every((name) => histories.includes(name)) ? [...new Set(names)] : [];
 }

@@ -2,7 +2,7 @@
  * Decides whether the pass of a repair says anything about its bug.
  *
  * The rule: a repair must not be a weaker check. It is weaker if its declarations or limits are, as in the gate; if only a
- * budget, a bound or a constraint blocks the bug's trace; or if its mutants say so (mutants.ts). The parameters that differ
+ * budget, a bound or a constraint blocks the bug's trace; if it only records other events; or if its mutants say so (mutants.ts). The parameters that differ
  * are the repair itself, so they count only through the limits that they set.
  */
 
@@ -14,6 +14,7 @@ import { isTemporal } from "../../../report/lasso.ts";
 import type { Declaration, Outline, UnplacedChange } from "../outline/change.ts";
 import { formerNames, halfRenamed, withFormerNames } from "../outline/renaming.ts";
 import {
+  comparableProperties,
   type DeclarationChange,
   declarationChanges,
   expectationChanges,
@@ -23,6 +24,7 @@ import {
   settingChanges,
   switchedChecks,
 } from "../outline/spec-changes.ts";
+import { onlyHistories } from "./cause.ts";
 import { judgeByMutants } from "./mutants.ts";
 import { isOfSafety } from "./searches.ts";
 import {
@@ -70,8 +72,9 @@ export async function doubtsAbout(
   const differences = await differencesOf(pair, before, after);
   const weaker = differences.filter((one) => one.isWeaker && isAsked(one, pair.bug, before, checks));
   const renamed = renamingIn(differences);
+  const comparable = comparableProperties(weaker, [before], [after]);
   const certain = [
-    ...weaker.filter((one) => !(isEditedProperty(one) && one.isRearranged)).map(inWords),
+    ...weaker.filter((one) => !isEditedProperty(one) || !comparable.includes(one.name)).map(inWords),
     ...halfRenamed(before.declarations, written.declarations).map(inWords),
     ...expectationChanges(before, after).flatMap(({ name }) =>
       isDisabled(name) ? `${name} is never enabled, and now has expected: false` : [],
@@ -85,10 +88,18 @@ export async function doubtsAbout(
       ? weakerCheck(certain)
       : (otherModel(checks, renamed) ??
         (await cutTrace(pair.repair, values, bug)) ??
-        (await unseenStall(pair.bug, changes, bug)));
+        (await unseenStall(pair.bug, changes, bug)) ??
+        (await otherRecording(pair.repair, changes, bug)));
   // Such a check may be switched off in the repair. But a correct one may read the size of a quorum, so it is only named.
   const switched = switchedChecks(before, after);
-  const edits = { properties: weaker, renamed, former, switched, readsHistory: readsHistory(bug, before) };
+  const edits = {
+    properties: weaker,
+    comparable,
+    renamed,
+    former,
+    switched,
+    readsHistory: readsHistory(bug, before),
+  };
   const isSameCode = bug.code.hash === repair.code.hash;
   const { weakenings, isUnshown } =
     doubt === null && !isSameCode
@@ -101,6 +112,19 @@ export async function doubtsAbout(
     switchedChecks: switched,
     isUnshown,
   };
+}
+
+/** No action reads a history, so a step that only records something else leaves the protocol as it is. */
+async function otherRecording(
+  { thread, parameters }: VersionUnderTest,
+  changes: ParameterOverrides,
+  { run, failure }: CheckedSubject,
+): Promise<string | null> {
+  const first = await thread.call("differingStep", withValues(parameters, changes), failure!);
+  const histories = onlyHistories(run, first?.effects ?? []);
+  return histories.length === 0
+    ? null
+    : `in the first step that differs, the repair changes only the history ${listed(histories)}; if that edit is right, make it in both versions`;
 }
 
 /** A stall may need steps beyond the bounds. The repair's pass then says nothing, because the bug passes too. */
@@ -123,7 +147,7 @@ function weakerCheck(reasons: readonly string[]): string {
 
 function readsHistory({ failure }: CheckedSubject, { declarations }: Outline): boolean {
   const own = declarations.filter(({ kind, name }) => kind === "property" && name === failure!.property);
-  return own.some(({ helpers }) => Object.values(helpers).some((code) => code.includes(".history(")));
+  return own.some(({ histories }) => histories.length > 0);
 }
 
 /** Whether the bug fails an assertion, and the repair lacks one of that action's assertions. */

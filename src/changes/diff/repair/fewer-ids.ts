@@ -55,7 +55,7 @@ async function failingWith(
     deadlock: failure.kind === "deadlock",
     maxStates: options.maxStates ?? STATES_MAX,
   };
-  const bug = await scheduleSubject({ ...pair.bug, options: only }, changes, "higher-bounds");
+  const bug = await scheduleSubject({ ...pair.bug, options: only }, changes, { sizes: "higher-bounds" });
   if (bug.failure === null) return bug.summary.verdict === "stopped" ? "too large" : null;
   const all = { ...changes, ...bug.resized };
   return isSameFailure(bug.failure, failure) && (await bothAccept(pair, all)) ? { changes: all, bug } : null;

@@ -7,10 +7,12 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { EXIT, UserError, wrongOption } from "../../../base/errors.ts";
+import { shellWord } from "../../../base/os/shell.ts";
 import { withoutShortcut } from "../../../check/shortcuts/switch-off.ts";
 import type { Violation } from "../../../engine/step/trace.ts";
 import { conclusionOf, judgementOf } from "../../../report/conclusion.ts";
-import type { Note } from "../../../report/notes.ts";
+import { isAbsence } from "../../../report/doubts.ts";
+import { failingNotes, type Note } from "../../../report/notes.ts";
 import type { SearchResult } from "../../../search/result.ts";
 import { causeOf } from "./cause.ts";
 import { cutTrace, doubtsAbout } from "./doubt.ts";
@@ -18,7 +20,13 @@ import { withFewerIds } from "./fewer-ids.ts";
 import type { BudgetParameter, Growable, SizeParameter } from "./growable.ts";
 import { type FailingModels, failingModels, type KnownTrace, type ModelWithBug } from "./known-trace.ts";
 import { isLowered, type LoweredModel, whyIdle, whyOfLowering } from "./lowered-rows.ts";
-import { isCounted, type RepairRow, type RepairTable, refutesRepair } from "./repair-report.ts";
+import {
+  isCounted,
+  type RepairCheck,
+  type RepairRow,
+  type RepairTable,
+  refutesRepair,
+} from "./repair-report.ts";
 import { checkBug, checkRepair, hasStopped, isOfSafety, tryRepair } from "./searches.ts";
 import {
   isSameFailure,
@@ -32,6 +40,7 @@ import {
   type BugAndRepair,
   bothAccept,
   type CheckedSubject,
+  checkAsCommand,
   type ParameterOverrides,
   type VersionUnderTest,
 } from "./subject.ts";
@@ -82,6 +91,8 @@ export class RepairGrowth {
   /** The last check of the repair in a model that is not lowered. */
   #inGiven: CheckedSubject | undefined;
   readonly #listener: RowListener;
+  /** Without `--max-nodes`, a command leaves the given size open, so that it tries more nodes as the user's own does. */
+  #hasSizeMax = true;
 
   constructor(pair: BugAndRepair, { size, budgets, ids }: Growable, listener: RowListener) {
     this.#listener = listener;
@@ -102,6 +113,7 @@ export class RepairGrowth {
 
   /** Checks the smallest model that shows the failure of a trace. With `sizeMax`, it also checks each size up to that. */
   tableOfTrace(trace: KnownTrace, sizeMax: number | null): Promise<RepairTable> {
+    this.#hasSizeMax = sizeMax !== null;
     return this.#tableOf(async () => {
       const models = await failingModels(this.#pair, trace, { size: this.#size, budgets: this.#budgets });
       await this.#checkModels(models, sizeMax);
@@ -214,7 +226,8 @@ export class RepairGrowth {
   }
 
   #changes(size: number, budgets: ParameterOverrides): ParameterOverrides {
-    return this.#size.isFixed ? budgets : { [this.#size.name]: size, ...budgets };
+    const isOpen = this.#size.isFixed || (!this.#hasSizeMax && size === this.#size.value);
+    return isOpen ? budgets : { [this.#size.name]: size, ...budgets };
   }
 
   /** Raises each reached budget alone, and then all budgets together: first by one, then by two, and so on. */
@@ -298,7 +311,7 @@ export class RepairGrowth {
     const { size, budgets, switchedOff = [], bug } = model;
     const changes = this.#changes(size, budgets);
     const pair = { ...this.#pair, repair: await withShortcutsOf(bug, this.#pair.repair) };
-    const checked = await check(pair.repair, changes, bug);
+    const checked = await this.#withGivenBudgets(pair.repair, model, await check(pair.repair, changes, bug));
     this.notes.push(...(checked.run.notes ?? []));
     const lowering = this.#loweringOf(model);
     if (!isLowered(lowering)) this.#inGiven = checked;
@@ -317,14 +330,30 @@ export class RepairGrowth {
       bug,
       repair,
     });
+    // The lowering may leave an action or a premise unused. whyIdle judges the actions of the bug.
+    const failing = failingNotes(repair.run.doubts).filter((one) => !(isLowered(lowering) && isAbsence(one)));
+    this.notes.push(...failing);
+    const ofCommand = failing.length === 0 ? null : `its command fails because of the doubt ${failing[0].id}`;
     return {
-      repair: repair.summary,
-      doubt: doubt ?? whyIdle(disabledActions, switchedOff, this.#inGiven),
+      repair: failing.length === 0 ? withDoubtsAllowed(repair) : repair.summary,
+      doubt: doubt ?? whyIdle(disabledActions, switchedOff, this.#inGiven) ?? ofCommand,
       ...(disabledActions.length > 0 && { disabledActions }),
       ...(switchedChecks.length > 0 && { switchedChecks }),
       ...(isUnshown && { hasNoFailingMutant: true }),
       notChecked: notCheckedIn({ bug, repair }),
     };
+  }
+
+  /** A command raises only the budgets that it does not name. So with the given ones, it may find what a raised row misses. */
+  async #withGivenBudgets(
+    repair: VersionUnderTest,
+    model: RowModel,
+    checked: CheckedSubject,
+  ): Promise<CheckedSubject> {
+    const isRaised = Object.keys(model.budgets).length > 0 && !isLowered(this.#loweringOf(model));
+    if (!isRaised || !judgementOf(checked.result).isPass) return checked;
+    const given = await checkAsCommand(repair, this.#changes(model.size, {}));
+    return given.failure === null ? checked : given;
   }
 
   #loweringOf({ size, budgets }: RowModel): LoweredModel {
@@ -360,6 +389,15 @@ export class RepairGrowth {
       ? "the bug"
       : "maybe of budgets";
   }
+}
+
+/** The printed command accepts the doubts that do not count here. */
+function withDoubtsAllowed({ summary, run: { doubts = {} } }: CheckedSubject): RepairCheck {
+  const byOption = (doubts.hiddenNotes ?? []).flatMap(({ by, reason }) => (reason === undefined ? by : []));
+  const words = [...failingNotes(doubts).map(({ id }) => id), ...byOption].map(
+    (id) => ` --allow-note ${shellWord(id)}`,
+  );
+  return { ...summary, command: summary.command && summary.command + words.join("") };
 }
 
 function isDecided(row: RepairRow): boolean {

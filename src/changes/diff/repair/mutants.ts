@@ -1,15 +1,15 @@
 /**
  * Asks the mutants of a repair whether its check can still fail.
  *
- * The best evidence is a mutant of the repaired code with which the bug's own steps fail again. Without one, the property
- * that the bug has failed must be unedited, and some mutant must fail it. Any other rearranged property is judged as in the gate.
+ * An edited property is judged as in the gate. The best evidence is then a mutant with which the bug's own steps fail again.
+ * Without one, some mutant must have the bug's failure in other steps.
  */
 
 import { EXIT, UserError } from "../../../base/errors.ts";
 import { checkOptions } from "../../../check/options/options.ts";
 import type { Violation } from "../../../engine/step/trace.ts";
 import { catalogueOf } from "../../mutate/evidence/catalogue.ts";
-import { MutantComparison, type PairedMistake } from "../../mutate/evidence/comparison.ts";
+import { MutantComparison } from "../../mutate/evidence/comparison.ts";
 import { judgeProperties } from "../../mutate/evidence/edited-property.ts";
 import { stepsOfTrace } from "../../mutate/evidence/follow.ts";
 import type { FormerNames } from "../../mutate/evidence/former-names.ts";
@@ -27,8 +27,9 @@ const OPEN_SEARCHES_MAX = 60;
 const MODEL = 0;
 
 export interface EditedChecks {
-  /** The edited properties. All are only rearranged. */
+  /** The edited properties, and the names of those whose answers can be compared. */
   readonly properties: readonly UnplacedChange[];
+  readonly comparable: readonly string[];
   readonly renamed: ReadonlyMap<string, string>;
   readonly former: FormerNames;
   /** The checks that read a parameter in which the versions differ. The verdict only names them. */
@@ -55,7 +56,7 @@ export async function judgeByMutants(
     const comparison = new MutantComparison({
       old,
       now,
-      checks: new Map(),
+      checks: new Map([[MODEL, MODEL]]),
       renamed: edits.renamed,
       former: edits.former,
     });
@@ -80,36 +81,32 @@ async function judge(
   edits: EditedChecks,
 ): Promise<MutantsVerdict> {
   const failure = failureOfViolation(violation);
-  const isOwn = ({ name }: UnplacedChange): boolean => failure?.kind === "property" && failure.name === name;
-  const others = edits.properties.filter((one) => !isOwn(one));
-  const weakerOthers = await weakerAmong(comparison, others);
-  const ownEdits = { ...edits, properties: edits.properties.filter(isOwn) };
-  const own =
-    failure === null
-      ? { weakenings: [], isUnshown: false }
-      : await judgeOwnFailure(comparison, violation, comparison.failureNow(failure), ownEdits);
-  return { ...own, weakenings: [...own.weakenings, ...weakerOthers.map(inWords)] };
+  const edited = await weakerAmong(comparison, violation, edits);
+  if (edited.length > 0 || failure === null) return { weakenings: edited.map(inWords), isUnshown: false };
+  return judgeOwnFailure(comparison, violation, comparison.failureNow(failure), edits);
 }
 
-/** The old version has the bug, so each catalogue looks for only one property. */
 async function weakerAmong(
   comparison: MutantComparison,
-  properties: readonly UnplacedChange[],
+  violation: Violation,
+  { properties, comparable }: EditedChecks,
 ): Promise<UnplacedChange[]> {
+  if (properties.length === 0) return [];
   const names = properties.map(({ name }) => name);
-  const mistakes: PairedMistake[] = [];
-  for (const name of names)
-    mistakes.push(...comparison.paired(await catalogueOf(comparison.old, { kind: "property", name })));
-  const judgements = await judgeProperties(comparison, mistakes, { names, rearranged: names });
-  return properties.filter(({ name }) => judgements.get(name)!.outcome !== "kept");
+  const catalogue = await catalogueOf(comparison.old, "all");
+  const judgements = await judgeProperties(comparison, catalogue, {
+    names,
+    comparable,
+    steps: stepsOfTrace(violation),
+  });
+  return properties.filter(({ name }) => judgements.get(name)!.outcome !== "same");
 }
 
-/** `properties` has the bug's property, if it is edited. */
 async function judgeOwnFailure(
   { now, partners }: MutantComparison,
   violation: Violation,
   failure: FailureName,
-  { properties, switched, readsHistory }: EditedChecks,
+  { switched, readsHistory }: EditedChecks,
 ): Promise<MutantsVerdict> {
   const weaker = (...weakenings: string[]): MutantsVerdict => ({ weakenings, isUnshown: false });
   const isOfStates = violation.kind === "invariant" || violation.kind === "step";
@@ -118,11 +115,10 @@ async function judgeOwnFailure(
   const kept = new Set(partners.values());
   const all = await now.mutantsOfRules();
   const [ofRepair, others] = [false, true].map((isKept) => all.filter((one) => kept.has(one) === isKept));
-  if (await failsAgain(now, ofRepair, violation, failure)) return weaker();
-  if (properties.length > 0) return weaker(...properties.map(inWords));
+  const mutants = [...ofRepair, ...others];
   // A correct repair of a deadlock may leave no way to one, and no edit of the actions can switch that check off.
-  if (failure.kind === "deadlock" || (await failsAgain(now, others, violation, failure))) return weaker();
-  const found = await searchMutants(now, [...ofRepair, ...others], failure, isOfLiveness(violation));
+  if (failure.kind === "deadlock" || (await failsAgain(now, mutants, violation, failure))) return weaker();
+  const found = await searchMutants(now, mutants, failure, isOfLiveness(violation));
   // No mutant puts deleted code back. Such a repair lets the bug's steps run, and changes the protocol's own state.
   const mayBeDeletion = async (): Promise<boolean> =>
     !readsHistory &&

@@ -1,7 +1,7 @@
 /**
  * Chooses the searches for the two versions in one model. Any real trace shows a bug, so its check may use walks.
  *
- * The rule for a repair: it passes only if a plain check in this model would not fail. So it gets the scheduler of that
+ * The rule for a repair: it passes only if the command that the report prints for it passes. So it gets all sizes of that
  * command (check/sizes). Walks can refute a repair, but never confirm it.
  */
 
@@ -12,11 +12,13 @@ import { parseKeys } from "../../../check/options/repeat-keys.ts";
 import type { Violation } from "../../../engine/step/trace.ts";
 import { stopTraits } from "../../../engine/stop.ts";
 import { judgementOf } from "../../../report/conclusion.ts";
+import { failingNotes } from "../../../report/notes.ts";
 import { ANY } from "../../../spec/faults/amounts.ts";
 import { MODEL_OF } from "../../../spec/variants/former-models.ts";
 import type { RepairSearch } from "./repair-report.ts";
 import {
   type CheckedSubject,
+  checkAsCommand,
   fitOf,
   type ParameterOverrides,
   scheduleSubject,
@@ -24,6 +26,7 @@ import {
   type VersionUnderTest,
   walkSubject,
   withoutReduce,
+  withReduce,
 } from "./subject.ts";
 
 /** The limit of the ordinary search for a repair whose model is known to be large. It takes a few seconds. */
@@ -108,7 +111,7 @@ export async function tryRepair(
   const plain = withoutReduce(repair);
   const hasLimit = plain.options.maxStates !== undefined;
   const ordinary = await (hasLimit ? searchSubject(plain, changes, false) : searchBriefly(plain, changes));
-  if (!hasStopped(ordinary)) return ordinary;
+  if (!hasStopped(ordinary)) return confirmed(plain, changes, ordinary);
   const walked = await walkSubject(plain, changes, { maxStates: WALK_STATES });
   return walked.failure !== null || walked.summary.verdict === "stopped"
     ? after("ordinary", walked)
@@ -139,7 +142,8 @@ async function searchRepair(
   const plain = repair.options.reduce ? await tryRepair(repair, changes, bug) : null;
   if (plain !== null && !hasStopped(plain)) return plain;
   // `--reduce` says nothing about any other bug, so the ordinary search must not give way to it.
-  if (!allowsReduce(bug)) return scheduleSubject(repair, changes, "one");
+  if (!allowsReduce(bug))
+    return confirmed(repair, changes, await scheduleSubject(repair, changes, { sizes: "one" }));
   const searched = await searchByAnyMethod(repair, changes);
   const isOnlySafe = searched.summary.earlierSearch === "ordinary" && searched.failure === null;
   if (!isOnlySafe || plain !== null) return searched;
@@ -148,11 +152,23 @@ async function searchRepair(
   return walked.failure === null ? searched : after("ordinary", walked);
 }
 
+/** Runs the whole command after the pass of one model. That pass says more than one for which `--reduce` has taken over. */
+async function confirmed(
+  repair: VersionUnderTest,
+  changes: ParameterOverrides,
+  searched: CheckedSubject,
+): Promise<CheckedSubject> {
+  if (!judgementOf(searched.result).isPass) return searched;
+  const whole = await checkAsCommand(repair, changes);
+  const saysLess = judgementOf(whole.result).isPass && whole.summary.isReduced;
+  return saysLess && failingNotes(whole.run.doubts).length === 0 ? searched : whole;
+}
+
 async function searchByAnyMethod(
   repair: VersionUnderTest,
   changes: ParameterOverrides,
 ): Promise<CheckedSubject> {
-  const searched = await scheduleSubject(repair, changes, "main");
+  const searched = await checkAsCommand(repair, changes);
   const mayLift =
     hasStopped(searched) && reachesAllGoals(searched) && (await fitOf(repair, changes)) !== "unlimited";
   const ofAnyRounds = mayLift ? await passForAnyRounds(repair, changes) : null;
@@ -176,10 +192,9 @@ async function passForAnyRounds(
   const name = await repair.thread.call("parameterOfRounds", given, properties);
   if (name === null) return null;
   try {
-    const searched = await searchSubject(
-      { ...repair, parameters: withValues(given, { [name]: ANY }) },
+    const searched = await checkAsCommand(
+      withReduce({ ...repair, parameters: withValues(given, { [name]: ANY }) }),
       {},
-      true,
     );
     return judgementOf(searched.result).isPass ? searched : null;
   } catch (error) {

@@ -5,6 +5,7 @@ import { withValues } from "../../../check/options/changes.ts";
 import { allowingReduce } from "../../../check/options/implied-reduce.ts";
 import { optionWords, parameterWords } from "../../../check/options/option-words.ts";
 import { type CheckedOptions, checkOptions, type RawOptions } from "../../../check/options/options.ts";
+import { isOneModelByDefault } from "../../../check/options/several-sizes.ts";
 import type { CommandHooks } from "../../../check/run/check.ts";
 import type { Violation } from "../../../engine/step/trace.ts";
 import { assumptionsOf } from "../../../report/assumptions.ts";
@@ -84,19 +85,35 @@ export function searchSubject(
   changes: ParameterOverrides,
   reduces: boolean,
 ): Promise<CheckedSubject> {
-  // The reduced search checks no deadlock, and replaces --skip-idle.
+  const searched = reduces ? withReduce(subject) : subject;
+  return check({ ...searched, parameters: withValues(subject.parameters, changes) });
+}
+
+/** The reduced search checks no deadlock, and replaces --skip-idle. */
+export function withReduce(subject: VersionUnderTest): VersionUnderTest {
   const { deadlock, skipIdle, ...common } = subject.options;
-  const options = reduces ? { ...common, reduce: true } : subject.options;
-  return check({ ...subject, parameters: withValues(subject.parameters, changes), options });
+  return { ...subject, options: { ...common, reduce: true } };
+}
+
+/** Runs the check that the printed command runs: with its other sizes, its types and its doubts. */
+export function checkAsCommand(
+  subject: VersionUnderTest,
+  changes: ParameterOverrides,
+): Promise<CheckedSubject> {
+  const { notePolicy = { allowed: [] } } = subject.thread;
+  const sizes = isOneModelByDefault() ? "main" : "several";
+  // A check in a thread names every parameter, and only the others may rise.
+  const parameters = withValues(subject.parameters, changes);
+  return scheduleSubject(subject, changes, { sizes, parameters, caller: "command", types: null, notePolicy });
 }
 
 /** Searches with the scheduler of the plain command. */
 export function scheduleSubject(
   subject: VersionUnderTest,
   changes: ParameterOverrides,
-  sizes: NonNullable<CheckedOptions["sizes"]>,
+  settings: Partial<CheckedOptions>,
 ): Promise<CheckedSubject> {
-  const adjust: CommandHooks["adjust"] = (all) => ({ ...HOOKS.adjust!(all), sizes });
+  const adjust: CommandHooks["adjust"] = (all) => ({ ...HOOKS.adjust!(all), ...settings });
   return check({ ...subject, parameters: withValues(subject.parameters, changes) }, { adjust });
 }
 
@@ -149,7 +166,7 @@ export function summarized(asked: VersionUnderTest, checked: CheckedVersion): Ch
     assumed: assumptionsOf(run, result),
     command:
       asked.thread.source.root === null
-        ? commandOf({ ...subject, options: { ...subject.options, repeat } })
+        ? commandOf(role === "declared" ? asked : { ...subject, options: { ...subject.options, repeat } })
         : null,
   };
   return { ...checked, parameters: subject.parameters, resized, failure, summary };

@@ -12,11 +12,11 @@ import type { Place } from "../../../engine/step/trace.ts";
 import type { OutlineChange, UnplacedChange } from "../../diff/outline/change.ts";
 import { formerNames, halfRenamed, withFormerNames } from "../../diff/outline/renaming.ts";
 import {
+  comparableProperties,
   declarationChanges,
   expectationChanges,
   isEditedProperty,
   renamingIn,
-  rewordedProperties,
   selectionChanges,
   settingChanges,
   switchedChecks,
@@ -40,12 +40,10 @@ export interface CheckPair {
 export interface EditedSpec {
   /** Both sides have at least one check. */
   readonly pairs: readonly CheckPair[];
-  /** The edited properties. They count as weaker until the mutants show that they are not. */
+  /** The edited properties. They count as weaker until their answers show that they are not. */
   readonly properties: readonly OutlineChange[];
-  /** The names of those that are only rearranged. */
-  readonly rearranged: readonly string[];
-  /** The names of those that read no further parameter, if no action has changed. */
-  readonly reworded: readonly string[];
+  /** The names of those whose answers can be compared. */
+  readonly comparable: readonly string[];
   /** The properties that the checks of the base select. */
   readonly selected: readonly string[];
   /** The new name of each renamed property. */
@@ -177,9 +175,7 @@ async function modelChanges(pairs: readonly CheckPair[], base: BaseConfig): Prom
   const kept = pairs.flatMap(({ old, now }) =>
     old === null || now === null ? [] : { check: now, from: outlines.get(old)!, to: outlines.get(now)! },
   );
-  const ofSpec = declared.map(({ formerName: _formerName, isRearranged: _isRearranged, location, ...one }) =>
-    inSpec(one, location),
-  );
+  const ofSpec = declared.map(({ formerName: _formerName, location, ...one }) => inSpec(one, location));
   const others = [
     ...[...stale, ...(await dataChanges(before[0], after[0], base))].map((one) => inSpec(one)),
     ...kept.flatMap(({ check, from, to }) =>
@@ -206,10 +202,7 @@ async function modelChanges(pairs: readonly CheckPair[], base: BaseConfig): Prom
       {
         pairs,
         properties: ofSpec.filter(isEditedProperty),
-        rearranged: declared
-          .filter((one) => isEditedProperty(one) && one.isRearranged)
-          .map(({ name }) => name),
-        reworded: rewordedProperties(declared, olds, news),
+        comparable: comparableProperties(declared, olds, news),
         selected: [...new Set(olds.flatMap((one) => one.selected))],
         renamed: renamingIn(declared),
         former,

@@ -29,7 +29,7 @@ export function footnoteLines(rows: readonly CiRow[]): string[] {
   return lines.length === 0 ? [] : ["", ...lines, ""];
 }
 
-/** Omits the properties that the configuration leaves out, because the run warns of those that no check covers. */
+/** Omits the properties that the configuration leaves out, because one that no check covers fails the run. */
 function factsOf({ good, input, caveats = [], statesBefore }: CiRow): Fact[] {
   if (!good || input === null) return [];
   const resumed = statesBefore > 0 ? ["The time includes earlier runs."] : [];

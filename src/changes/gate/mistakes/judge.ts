@@ -1,24 +1,23 @@
 /**
  * Judges the edit of a spec by its mutants; see docs/internals/gate.md.
  *
- * The rule: a change is weaker if a mistake that the base's checks catch is no longer caught. The text of an edited
- * property decides only where the mutants give no evidence.
+ * The rule: a change is weaker if a mistake that the base's checks catch is no longer caught. An edited property is
+ * weaker unless it gives the same answers as before.
  */
 
 import { UserError } from "../../../base/errors.ts";
 import { displayPath } from "../../../base/os/paths.ts";
 import { MISTAKE, type OutlineChange } from "../../diff/outline/change.ts";
 import type { PairedMistake } from "../../mutate/evidence/comparison.ts";
-import { judgeProperties, type PropertyJudgement } from "../../mutate/evidence/edited-property.ts";
+import { judgeProperties } from "../../mutate/evidence/edited-property.ts";
 import { EscapedMistakes, mistakeOfEmptied } from "../../mutate/evidence/escapes.ts";
 import { judgementInWords } from "../../mutate/evidence/property-text.ts";
 import { type FinishedChecks, whyEnded } from "../change/finished-checks.ts";
 import type { EditedSpec } from "../change/gate-changes.ts";
 import { baseCatalogue } from "./base-catalogue.ts";
 import { countsOf, type MutantCounts, type TriedCounts, violatedBy } from "./counts.ts";
-import { changeOfEmptied, changeOfLost, lostMistake } from "./lost-mistake.ts";
+import { changeOfEmptied, changeOfLost } from "./lost-mistake.ts";
 import { untestedProperties } from "./rewritten-rules.ts";
-import { hasSameSearch } from "./same-search.ts";
 import { checksOf, isProbed, type MutantTrial, openTrial } from "./trial.ts";
 import { firstLost, lostBy } from "./whole-checks.ts";
 
@@ -72,21 +71,20 @@ async function judge(trial: MutantTrial): Promise<JudgedEdit<TriedCounts>> {
   const { comparison, edited, probed, run } = trial;
   const catalogue = await baseCatalogue(comparison.old, probed.old, run);
   const mistakes = comparison.paired(catalogue);
-  const names = edited.properties.map(({ name }) => name);
-  const rearranged = [...edited.rearranged];
-  // If no rule has changed, another formula cannot hide a bug of this very change. So mutants may clear it too.
-  for (const name of edited.reworded)
-    if (!rearranged.includes(name) && (await hasSameSearch(trial, name))) rearranged.push(name);
-  const judgements = await judgeProperties(comparison, mistakes, { names, rearranged });
-  const changes: OutlineChange[] = [];
-  for (const one of edited.properties)
-    changes.push(await withJudgement(trial, one, judgements.get(one.name)!));
+  const { properties, comparable } = edited;
+  const names = properties.map(({ name }) => name);
+  const judgements = await judgeProperties(comparison, catalogue, { names, comparable });
+  const changes: OutlineChange[] = properties.map((one) => {
+    const judgement = judgements.get(one.name)!;
+    return { ...one, isWeaker: judgement.outcome !== "same", evidence: judgementInWords(judgement) };
+  });
+  // A property with the same answers counts as unedited, so an edit of the actions may still have emptied it.
+  const weaker = changes.flatMap(({ name, isWeaker }) => (isWeaker ? name : []));
   const escapes = await EscapedMistakes.afterReplays(comparison, mistakes);
   // One lost mistake suffices, and usually explains the others.
+  changes.push(...(await losses(trial, mistakes, escapes, weaker)));
   if (changes.every(({ mistake }) => mistake === undefined))
-    changes.push(...(await losses(trial, mistakes, escapes)));
-  if (changes.every(({ mistake }) => mistake === undefined))
-    changes.push(...(await untestedProperties(trial, catalogue, mistakes)));
+    changes.push(...(await untestedProperties(trial, catalogue, mistakes, weaker)));
   const outcomes = {
     caught: escapes.caught.length,
     lost: changes.filter(({ kind }) => kind === MISTAKE).length,
@@ -99,38 +97,29 @@ async function losses(
   trial: MutantTrial,
   mistakes: readonly PairedMistake[],
   escapes: EscapedMistakes,
+  weaker: readonly string[],
 ): Promise<OutlineChange[]> {
   const lost = await firstLost(trial, escapes);
   if (lost !== null) return [changeOfLost(trial, lost)];
   return emptiedProperties(
     trial,
     mistakes.filter((mistake) => !escapes.inert.includes(mistake)),
+    weaker,
   );
 }
 
-async function withJudgement(
-  trial: MutantTrial,
-  change: OutlineChange,
-  judgement: PropertyJudgement,
-): Promise<OutlineChange> {
-  const judged = { ...change, isWeaker: judgement.outcome !== "kept", evidence: judgementInWords(judgement) };
-  if (!("mistake" in judgement)) return judged;
-  const lost = judgement.outcome === "lost" ? await lostBy(trial, change.name, judgement.mistake) : null;
-  if (lost !== null) return { ...judged, mistake: lostMistake(trial, lost) };
-  return judgement.outcome === "lost" ? { ...judged, evidence: BY_TEXT } : judged;
-}
-
-/** Looks at the unedited properties, which an edit of the actions may have emptied. */
+/** Returns the properties that an edit of the actions has emptied, apart from those that are `weaker` already. */
 async function emptiedProperties(
   trial: MutantTrial,
   mistakes: readonly PairedMistake[],
+  weaker: readonly string[],
 ): Promise<OutlineChange[]> {
-  const { comparison, edited } = trial;
+  const { comparison } = trial;
   const changes: OutlineChange[] = [];
   for (const name of violatedBy(mistakes)) {
     const failure = comparison.failureNow({ kind: "property", name });
     const isChecked = (await comparison.now.models(failure)).length > 0;
-    if (!isChecked || edited.properties.some((one) => one.name === name)) continue;
+    if (!isChecked || weaker.includes(name)) continue;
     const mistake = await mistakeOfEmptied(comparison, mistakes, name);
     const lost = mistake && (await lostBy(trial, name, mistake));
     if (lost !== null) changes.push(changeOfEmptied(trial, failure.name, lost));

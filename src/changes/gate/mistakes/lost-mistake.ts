@@ -45,7 +45,7 @@ export function changeOfEmptied(trial: MutantTrial, name: string, lost: Lost): O
     detail: "",
     ...placeOf(trial, mistake),
     isWeaker: true,
-    evidence: "Its code is the same, but it catches none of its mistakes any more.",
+    evidence: "Its meaning is the same, but it catches none of its mistakes any more.",
     mistake,
   };
 }
@@ -62,7 +62,7 @@ function placeOf(
   return { within: [displayPath(probed.now[0].path)], location: { file, line, column: 1 } };
 }
 
-export function lostMistake(trial: MutantTrial, lost: Lost): LostMistake {
+function lostMistake(trial: MutantTrial, lost: Lost): LostMistake {
   return {
     ...mutantTextOf(trial.comparison.now.mutants[lost.mistake.partner]),
     commands: commandsNow(trial, lost),

@@ -1,5 +1,5 @@
 /**
- * Judges an unedited property that caught mistakes in code that is now edited. Such an edit is the likeliest to hide a bug.
+ * Judges a property with an unchanged meaning that caught mistakes in code that is now edited. Such an edit is the likeliest to hide a bug.
  *
  * The rule: unless the searches of both versions have the same states and steps, the property must still catch a mistake of
  * the unedited code, and in a small model also a mutant of the new code.
@@ -19,15 +19,16 @@ export async function untestedProperties(
   trial: MutantTrial,
   catalogue: Catalogue,
   paired: readonly PairedMistake[],
+  weaker: readonly string[],
 ): Promise<OutlineChange[]> {
-  const { comparison, edited } = trial;
+  const { comparison } = trial;
   const ofEditedCode = catalogue.mistakes.filter(({ mutant }) => !comparison.partners.has(mutant));
   const changes: OutlineChange[] = [];
   for (const name of violatedBy(ofEditedCode)) {
     const mistake = ofEditedCode.find((one) => violatedBy([one]).includes(name))!;
     const isGoal = mistake.witnesses.some((one) => one.name === name && one.isGoal);
     const failure = comparison.failureNow({ kind: "property", name });
-    if (isGoal || edited.properties.some((one) => one.name === name)) continue;
+    if (isGoal || weaker.includes(name)) continue;
     if ((await comparison.now.models(failure)).length === 0) continue;
     const hasOthers = violatedBy(paired).includes(name);
     if (hasOthers && (await mayGuardNewCode(comparison, failure))) continue;
@@ -85,6 +86,6 @@ function changeOf(
     within: [file],
     location: { file, line: 1, column: 1 },
     isWeaker: true,
-    evidence: `Its code is the same, but ${finding}. No search shows the same states and steps, so make sure that it still guards that code.`,
+    evidence: `Its meaning is the same, but ${finding}. No search shows the same states and steps, so make sure that it still guards that code.`,
   };
 }

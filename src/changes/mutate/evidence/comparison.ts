@@ -28,13 +28,23 @@ export class MutantComparison {
   readonly old: MutableSpec;
   readonly now: MutableSpec;
   readonly partners: ReadonlyMap<number, number>;
-  readonly #versions: MutatedVersions;
+  readonly checks: MutatedVersions["checks"];
+  readonly former: FormerNames;
+  readonly #renamed: MutatedVersions["renamed"];
 
-  constructor(versions: MutatedVersions) {
-    this.#versions = versions;
-    this.old = versions.old;
-    this.now = versions.now;
-    this.partners = pairedMutants(this.old.mutants, this.now.mutants, versions.former);
+  constructor({ old, now, checks, renamed, former }: MutatedVersions) {
+    this.old = old;
+    this.now = now;
+    this.checks = checks;
+    this.former = former;
+    this.#renamed = renamed;
+    this.partners = pairedMutants(old.mutants, now.mutants, former);
+  }
+
+  /** Returns the old models that look for a property, and whose checks still do. */
+  async sharedModels(name: string): Promise<number[]> {
+    const [olds, news] = [await this.old.models({ kind: "property", name }), await this.now.settings()];
+    return olds.filter((model) => news[this.checks.get(model) ?? -1]?.properties.includes(name));
   }
 
   paired({ mistakes }: Catalogue): PairedMistake[] {
@@ -46,12 +56,12 @@ export class MutantComparison {
 
   /** Returns the failure of a witness under the name that it has in the new version. */
   failureNow({ kind, name }: FailureName): FailureName {
-    return { kind, name: (kind === "property" && this.#versions.renamed.get(name)) || name };
+    return { kind, name: (kind === "property" && this.#renamed.get(name)) || name };
   }
 
   /** Returns the new models that look for the wanted failure. That of the witness's own check comes first. */
   async modelsFor({ model }: ModelWitness, wanted: Wanted): Promise<number[]> {
-    const own = this.#versions.checks.get(model);
+    const own = this.checks.get(model);
     return (await this.now.models(wanted)).sort((a, b) => Number(b === own) - Number(a === own));
   }
 

@@ -1,160 +1,183 @@
 /**
  * Judges the properties whose code has changed.
  *
- * The rule: a property must still catch each mistake that it caught, and no later. But mutants are only a sample of the
- * mistakes, so they give no evidence that another formula is as strong: a new exemption may hide only a bug of this very
- * change. They clear a property only if it is rearranged or the rules are unchanged, and if they test the edit: for each mutant of the
- * removed or added code, a mistake must escape, or the correct spec must fail.
+ * The rule: an edited property is not weaker if it gives the same answers as before, on the states of the old version and of its
+ * mutants. An exemption may hide only a bug of this very change, so the states of the new version count too. Equal answers show
+ * nothing about code that decides no answer, so each mutant of the removed or added code must change one.
  */
+import { isDeepStrictEqual } from "node:util";
 import type { PlacedMutant } from "../read-mutants.ts";
-import type { ModelWitness } from "./catalogue.ts";
-import { hasSteps, type MutantComparison, type PairedMistake } from "./comparison.ts";
-import type { MutableSpec } from "./mutable-spec.ts";
-import { type FailureName, isSameFailure } from "./witness.ts";
+import type { Answers, StateSample } from "./answers.ts";
+import type { Catalogue, CaughtMutant } from "./catalogue.ts";
+import { hasSteps, type MutantComparison } from "./comparison.ts";
+import { type FormerNames, formerVariable } from "./former-names.ts";
+import type { WitnessStep } from "./witness.ts";
+
+/** The states that are expanded in one model: without a mutant, for all mutants together, and at least for each of them. */
+const STATES = { own: 5000, ofMutants: 15_000, ofMutantMin: 100 } as const;
+
+export type Version = "old" | "now";
+
+const VERSIONS = ["old", "now"] as const;
 
 export type PropertyJudgement =
-  /** The property still catches this many mistakes. If it is "kept", they also test the edit. */
-  | { readonly outcome: "kept" | "rewritten"; readonly count: number }
-  /** No mistake of the catalogue that the new version can have violates the old property. */
-  | { readonly outcome: "unviolated" }
-  /** No search finds the failure any more, or the steps that showed it no longer do. */
-  | { readonly outcome: "lost" | "later"; readonly mistake: PairedMistake }
-  /** No mistake depends on this code, which the property has in only one version. */
-  | { readonly outcome: "untested"; readonly code: PlacedMutant; readonly version: "old" | "new" };
+  /** "constant": no state makes the old property give a second answer. */
+  | { readonly outcome: "same" | "incomparable" | "constant" }
+  /** An answer differs in a state of this version. `mutant` is null for the version itself. */
+  | { readonly outcome: "different"; readonly version: Version; readonly mutant: PlacedMutant | null }
+  /** No answer depends on this code, which the property has in only one version. */
+  | { readonly outcome: "untested"; readonly version: Version; readonly code: PlacedMutant };
 
-/** A mutant of one version's rules, and a way in which it fails there. */
-interface Caught {
-  readonly mutant: number;
-  readonly witness: ModelWitness;
+export interface EditedProperties {
+  readonly names: readonly string[];
+  /** Those that depend on nothing but the states that both versions have. */
+  readonly comparable: readonly string[];
+  /** Further steps of the old version, whose states must be compared. */
+  readonly steps?: readonly WitnessStep[];
 }
 
-/** The mistakes that one property catches in each version. */
-interface Kept {
-  readonly before: readonly Caught[];
-  readonly after: readonly Caught[];
+interface SharedStates {
+  /** Its variables have the names of the old version. */
+  readonly sample: StateSample;
+  readonly models: Readonly<Record<Version, number>>;
+  readonly origin: { readonly version: Version; readonly mutant: PlacedMutant | null };
+}
+
+/** A property whose versions give the same answers. */
+interface Compared {
+  readonly name: string;
+  readonly answers: Map<SharedStates, Answers>;
+  /** The mutants whose code each version has run. */
+  readonly executed: Record<Version, Set<number>>;
 }
 
 /** Judges all edited properties together, because they may share a helper, which only one of them needs to test. */
 export async function judgeProperties(
   comparison: MutantComparison,
-  mistakes: readonly PairedMistake[],
-  { names, rearranged }: { readonly names: readonly string[]; readonly rearranged: readonly string[] },
+  catalogue: Catalogue,
+  { names, comparable, steps = [] }: EditedProperties,
 ): Promise<Map<string, PropertyJudgement>> {
   const judgements = new Map<string, PropertyJudgement>();
-  const kept = new Map<string, Kept>();
+  const samples = new Map<number, Promise<SharedStates[]>>();
+  const same: Compared[] = [];
   for (const name of names) {
-    const found = await mistakesKeptBy(comparison, mistakes, name);
-    if ("outcome" in found) judgements.set(name, found);
-    else if (rearranged.includes(name)) kept.set(name, found);
-    else judgements.set(name, { outcome: "rewritten", count: found.before.length });
+    const all: SharedStates[] = [];
+    for (const model of comparable.includes(name) ? await comparison.sharedModels(name) : [])
+      all.push(
+        ...(await samples.getOrInsertComputed(model, () => statesIn(comparison, model, catalogue, steps))),
+      );
+    const compared = await compareOn(comparison, name, all);
+    if ("outcome" in compared) judgements.set(name, compared);
+    else same.push(compared);
   }
-  const edits = new Map<string, EditedCode>();
-  for (const name of kept.keys()) edits.set(name, await editedCodeOf(comparison, name));
-  const testsOf = (caught: keyof Kept, mutants: keyof EditedCode): PropertyTest[] =>
-    [...kept].map(([name, one]) => ({ name, caught: one[caught], mutants: edits.get(name)![mutants] }));
-  const removed = await untestedCode(comparison.old, testsOf("before", "removed"));
-  const added = await untestedCode(comparison.now, testsOf("after", "added"));
-  for (const [name, { before }] of kept) {
-    const code = removed.get(name) ?? added.get(name);
-    const version = removed.has(name) ? "old" : "new";
-    judgements.set(
-      name,
-      code ? { outcome: "untested", code, version } : { outcome: "kept", count: before.length },
-    );
-  }
+  for (const one of same) judgements.set(one.name, await judgeCode(comparison, one, same));
   return judgements;
 }
 
-async function mistakesKeptBy(
+/** Returns nothing unless both versions have states in this model of the old one. */
+async function statesIn(
   comparison: MutantComparison,
-  mistakes: readonly PairedMistake[],
+  model: number,
+  { mistakes }: Catalogue,
+  steps: readonly WitnessStep[],
+): Promise<SharedStates[]> {
+  const models = { old: model, now: comparison.checks.get(model)! };
+  const sampled = async (version: Version, mistake: CaughtMutant | null): Promise<SharedStates[]> => {
+    const spec = comparison[version];
+    const witnesses = mistake?.witnesses.filter(hasSteps).map((one) => one.steps) ?? [steps];
+    const share = Math.max(STATES.ofMutantMin, STATES.ofMutants / mistakes.length);
+    const probe = { model: models[version], inRules: mistake?.mutant ?? null };
+    const sample = await spec.statesOf(probe, witnesses, mistake === null ? STATES.own : share);
+    if (sample === null) return [];
+    const origin = { version, mutant: mistake && spec.mutants[mistake.mutant] };
+    const variables = sample.variables.map((name) => formerVariable(formerIn(comparison, version), name));
+    return [{ origin, models, sample: { ...sample, variables } }];
+  };
+  const all = [...(await sampled("old", null)), ...(await sampled("now", null))];
+  if (all.length < VERSIONS.length) return [];
+  for (const mistake of mistakes) all.push(...(await sampled("old", mistake)));
+  return all;
+}
+
+function formerIn({ former }: MutantComparison, version: Version): FormerNames {
+  return version === "old" ? new Map() : former;
+}
+
+function answersIn(
+  comparison: MutantComparison,
+  version: Version,
   name: string,
-): Promise<Kept | PropertyJudgement> {
-  const [before, after]: Caught[][] = [[], []];
-  for (const mistake of mistakes) {
-    const witness = mistake.witnesses.find((one) => isSameFailure(one, { kind: "property", name }));
-    if (witness === undefined) continue;
-    const now = await witnessNow(comparison, mistake.partner, witness);
-    if (now === "lost" && (await comparison.hasNoEffect(mistake))) continue;
-    if (typeof now === "string") return { outcome: now, mistake };
-    before.push({ mutant: mistake.mutant, witness });
-    after.push({ mutant: mistake.partner, witness: now });
-  }
-  return before.length === 0 ? { outcome: "unviolated" } : { before, after };
+  { models, sample }: SharedStates,
+  inProperties: number | null = null,
+) {
+  const probe = { model: models[version], inRules: null, inProperties };
+  return comparison[version].answers(probe, name, sample, formerIn(comparison, version));
 }
 
-async function witnessNow(
+async function compareOn(
   comparison: MutantComparison,
-  mutant: number,
-  witness: ModelWitness,
-): Promise<ModelWitness | "lost" | "later"> {
-  const failure = comparison.failureNow(witness);
-  const followed = hasSteps(witness) ? await comparison.replay(mutant, witness, failure) : null;
-  if (followed?.failure) return { ...witness, ...failure, model: followed.model };
-  const { found } = await comparison.search(mutant, witness, failure);
-  if (found === null) return "lost";
-  return followed?.isWhole ? "later" : found;
+  name: string,
+  all: readonly SharedStates[],
+): Promise<Compared | PropertyJudgement> {
+  const compared: Compared = { name, answers: new Map(), executed: { old: new Set(), now: new Set() } };
+  for (const states of all) {
+    const before = await answersIn(comparison, "old", name, states);
+    const after = await answersIn(comparison, "now", name, states);
+    if (before === null || before.answers.setting !== after?.answers.setting)
+      return { outcome: "incomparable" };
+    if (!isDeepStrictEqual(before.answers, after.answers)) return { outcome: "different", ...states.origin };
+    compared.answers.set(states, before.answers);
+    compared.executed.old = compared.executed.old.union(before.executed);
+    compared.executed.now = compared.executed.now.union(after.executed);
+  }
+  const results = new Set([...compared.answers.values()].flatMap((one) => one.results));
+  results.delete("error");
+  return results.size > 1 ? compared : { outcome: all.length === 0 ? "incomparable" : "constant" };
 }
 
-/** The mutants of the code that a property runs in only one version. */
-interface EditedCode {
-  readonly removed: readonly number[];
-  /** Only conditions, because the other mutants of new code have their counterparts among the removed ones. */
-  readonly added: readonly number[];
+/** Looks for a mutant of the edited code that changes no answer, in any of the properties that run it. */
+async function judgeCode(
+  comparison: MutantComparison,
+  property: Compared,
+  all: readonly Compared[],
+): Promise<PropertyJudgement> {
+  const edited = editedCodeOf(comparison, property);
+  for (const version of VERSIONS)
+    for (const mutant of edited[version]) {
+      const users = all.filter(({ executed }) => executed[version].has(mutant));
+      if (!(await changesAnswer(comparison, version, mutant, users)))
+        return { outcome: "untested", version, code: comparison[version].mutants[mutant] };
+    }
+  return { outcome: "same" };
 }
 
-/** A helper counts as removed if the property no longer calls it, even if the rules still do. */
-async function editedCodeOf({ old, now, partners }: MutantComparison, name: string): Promise<EditedCode> {
-  const [before, after] = [await old.mutantsOfProperty(name), await now.mutantsOfProperty(name)];
-  const kept = new Set(before.map((at) => partners.get(at)));
+/**
+ * Returns the mutants of the code that a property runs in only one version. Of the new code, it returns only the conditions,
+ * because the other mutants have their counterparts in the old code.
+ */
+function editedCodeOf(
+  { now, partners }: MutantComparison,
+  { executed }: Compared,
+): Record<Version, number[]> {
+  const kept = new Set([...executed.old].map((at) => partners.get(at)));
   const isCondition = (at: number): boolean =>
     ["condition", "guard"].includes(now.mutants[at].mutant.operator);
   return {
-    removed: before.filter((at) => !after.includes(partners.get(at) ?? -1)),
-    added: after.filter((at) => !kept.has(at) && isCondition(at)),
+    old: [...executed.old].filter((at) => !executed.now.has(partners.get(at) ?? -1)),
+    now: [...executed.now].filter((at) => !kept.has(at) && isCondition(at)),
   };
 }
 
-interface PropertyTest {
-  readonly name: string;
-  readonly caught: readonly Caught[];
-  /** The mutants of the property's own code that must be noticed. */
-  readonly mutants: readonly number[];
-}
-
-/** Returns, by property, a mutant of its code that neither a mistake nor the correct spec notices, in any of these properties. */
-async function untestedCode(
-  spec: MutableSpec,
-  tests: readonly PropertyTest[],
-): Promise<Map<string, PlacedMutant>> {
-  const untested = new Map<string, PlacedMutant>();
-  for (const mutant of new Set(tests.flatMap(({ mutants }) => mutants))) {
-    const users = tests.filter(({ mutants }) => mutants.includes(mutant));
-    const open = users.filter(({ name }) => !untested.has(name));
-    let isTested = open.length === 0;
-    for (const { name, caught } of users)
-      isTested ||= await isNoticed(spec, { kind: "property", name }, caught, mutant);
-    for (const { name } of isTested ? [] : open) untested.set(name, spec.mutants[mutant]);
-  }
-  return untested;
-}
-
-async function isNoticed(
-  spec: MutableSpec,
-  failure: FailureName,
-  caught: readonly Caught[],
-  inProperties: number,
+async function changesAnswer(
+  comparison: MutantComparison,
+  version: Version,
+  mutant: number,
+  properties: readonly Compared[],
 ): Promise<boolean> {
-  const fails = async (model: number, inRules: number | null): Promise<boolean> =>
-    (await spec.seek({ model, inRules, inProperties }, failure)).witnesses.length > 0;
-  for (const model of await spec.models(failure)) if (await fails(model, null)) return true;
-  for (const { mutant: inRules, witness } of caught) {
-    const { model, steps } = witness;
-    const isStillCaught =
-      steps === null
-        ? await fails(model, inRules)
-        : (await spec.take({ model, inRules, inProperties }, failure, steps))?.failure;
-    if (!isStillCaught) return true;
-  }
+  for (const { name, answers } of properties)
+    for (const [states, original] of answers) {
+      const mutated = await answersIn(comparison, version, name, states, mutant);
+      if (!isDeepStrictEqual(mutated?.answers, original)) return true;
+    }
   return false;
 }

@@ -7,3 +7,8 @@ export type FormerNames = ReadonlyMap<string, string>;
 export function stateName(declared: string): string {
   return `state ${declared}`;
 }
+
+/** Returns the old name of a state variable. */
+export function formerVariable(former: FormerNames, name: string): string {
+  return former.get(stateName(name))?.slice(stateName("").length) ?? former.get(name) ?? name;
+}

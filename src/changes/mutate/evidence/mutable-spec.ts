@@ -9,7 +9,9 @@ import type { CheckedOptions } from "../../../check/options/options.ts";
 import type { Violation } from "../../../engine/step/trace.ts";
 import { type Mutants, type PlacedMutant, readMutants } from "../read-mutants.ts";
 import { EXECUTED } from "../switched-source.ts";
-import type { Limit, ModelSize, MutantCoverage, MutatedModel } from "./probe-thread.ts";
+import type { StateSample } from "./answers.ts";
+import type { FormerNames } from "./former-names.ts";
+import type { Limit, ModelSize, MutatedModel, PropertyAnswers } from "./probe-thread.ts";
 import type { ModelSettings } from "./probed-model.ts";
 import type { QuickSearchResult, TakenSteps, Wanted, WitnessStep } from "./witness.ts";
 
@@ -41,7 +43,7 @@ export class MutableSpec {
   readonly #read: Mutants;
   readonly #sizes = new Map<number, Promise<ModelSize | null>>();
   #started: { readonly thread: Thread; readonly models: Promise<(ModelSettings | null)[]> } | null = null;
-  #usage: Promise<MutantCoverage> | null = null;
+  #usage: Promise<Uint8Array> | null = null;
 
   static async open(setting: VersionSetting): Promise<MutableSpec> {
     const read = (): Promise<Mutants> => readMutants(setting.path);
@@ -79,14 +81,28 @@ export class MutableSpec {
 
   /** Returns the mutants whose code only the rules of the protocol run. Each of them equals an edit of the source. */
   async mutantsOfRules(): Promise<number[]> {
-    const { executed } = await this.#used();
+    const executed = await this.#used();
     return [...this.mutants.keys()].filter(
       (at) => executed[at] === EXECUTED.byRules && !this.mutants[at].mutant.isInAssertion,
     );
   }
 
-  async mutantsOfProperty(name: string): Promise<number[]> {
-    return [...((await this.#used()).executedBy.get(name) ?? [])].sort((a, b) => a - b);
+  statesOf(
+    probe: MutatedModel,
+    witnesses: readonly (readonly WitnessStep[])[],
+    statesMax: number,
+  ): Promise<StateSample | null> {
+    return this.#ask((thread) => thread.call("statesOf", probe, witnesses, statesMax));
+  }
+
+  /** Resolves to null if this version cannot decode the states. */
+  answers(
+    probe: MutatedModel,
+    name: string,
+    sample: StateSample,
+    former: FormerNames,
+  ): Promise<PropertyAnswers | null> {
+    return this.#ask((thread) => thread.call("answers", probe, name, sample, former));
   }
 
   /** Searches all states of a small model. In a large one, it takes a few runs, with `effort` times the least work. */
@@ -125,8 +141,8 @@ export class MutableSpec {
   }
 
   /** Runs the spec without a mutant in all models, to see which code it uses. */
-  #used(): Promise<MutantCoverage> {
-    const survey = async (): Promise<MutantCoverage> => {
+  #used(): Promise<Uint8Array> {
+    const survey = async (): Promise<Uint8Array> => {
       for (const model of await this.models())
         if ((await this.sizeOf(model)) === null) await this.sample({ model, inRules: null }, "all", 2);
       return (await this.#ask((thread) => thread.call("usage")))!;

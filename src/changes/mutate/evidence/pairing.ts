@@ -5,7 +5,7 @@
 
 import { type JavaScriptToken, tokensOf } from "../../../sanitizer/lint/syntax.ts";
 import type { PlacedMutant } from "../read-mutants.ts";
-import { type FormerNames, stateName } from "./former-names.ts";
+import { type FormerNames, formerVariable, stateName } from "./former-names.ts";
 
 /** An expression with fewer tokens, such as `true`, is too common to be recognized outside its function. */
 const TOKENS_MIN = 3;
@@ -16,6 +16,8 @@ interface Traits {
   readonly edit: string;
   /** The operator and the code that it removes; null if it replaces code. That stays if a call or an operand is added beside it. */
   readonly cut: string | null;
+  /** The operator and the replacement. They stay if only the code that the mutant removes is edited. */
+  readonly rest: string | null;
   /** Like `edit`, with numbers in place of the names of local variables. */
   readonly shape: string;
   /** The operators and the last field of each operand. They stay if `s.get(server, i)` becomes the argument of a helper. */
@@ -30,6 +32,7 @@ const KEYS: readonly ((traits: Traits) => readonly string[] | null)[] = [
   ({ owner, edit, lead }) => [owner, edit, lead],
   ({ owner, edit, isDistinctive }) => (isDistinctive ? [owner, edit] : null),
   ({ owner, cut }) => (cut === null ? null : [owner, cut]),
+  ({ owner, rest, lead }) => (rest === null ? null : [owner, rest, lead]),
   ({ edit, lead }) => [edit, lead],
   ({ edit, isDistinctive }) => (isDistinctive ? [edit] : null),
   ({ owner, shape, lead }) => [owner, shape, lead],
@@ -91,10 +94,7 @@ function allTraitsOf(mutants: readonly PlacedMutant[], former: FormerNames): Map
     ...one.matchAll(STATE),
   ]);
   const state = new Map(
-    declared.map(([, constant, name]) => [
-      constant,
-      former.get(stateName(name)) ?? stateName(formerOf(name)),
-    ]),
+    declared.map(([, constant, name]) => [constant, stateName(formerVariable(former, name))]),
   );
   return new Map(mutants.map((one, at) => [at, traitsOf(one, { formerOf, state })]));
 }
@@ -110,6 +110,7 @@ function traitsOf({ source, mutant }: PlacedMutant, vocabulary: Vocabulary): Tra
     owner,
     edit: words.join(" "),
     cut: removed.length < TOKENS_MIN ? null : [operator, ...removed].join(" "),
+    rest: replacement.length < TOKENS_MIN ? null : [operator, ...replacement].join(" "),
     shape: withNumberedNames(words).join(" "),
     outline: outlines[0].length < TOKENS_MIN ? null : JSON.stringify([operator, outlines]),
     lead: lead

@@ -12,7 +12,9 @@ import { mute } from "../../../sanitizer/patches/spec-console.ts";
 import { EvaluationError, RuleError, SpecError } from "../../../spec/errors.ts";
 import { pathOf } from "../../../walks/lowering/similar-paths.ts";
 import { type ActiveMutants, MutantSwitches } from "../switches.ts";
+import { type Answers, answersOf, type StateSample, sampleOf } from "./answers.ts";
 import { follow } from "./follow.ts";
+import type { FormerNames } from "./former-names.ts";
 import { type ModelSettings, ProbedModel, settingsOf } from "./probed-model.ts";
 import { hasSeenAll, searchStates, soughtByStates, soughtBySteps } from "./quick-search.ts";
 import type { QuickSearchResult, TakenSteps, Wanted, WitnessStep } from "./witness.ts";
@@ -42,11 +44,10 @@ export interface ModelSize {
 /** A call of the spec takes about as long as this many memoized steps. */
 const STEPS_PER_CALL = 30;
 
-export interface MutantCoverage {
-  /** The EXECUTED flags of each mutant. */
-  readonly executed: Uint8Array;
-  /** By the name of a property: the mutants whose code it runs. */
-  readonly executedBy: ReadonlyMap<string, ReadonlySet<number>>;
+export interface PropertyAnswers {
+  readonly answers: Answers;
+  /** The mutants whose code the property has run so far. */
+  readonly executed: ReadonlySet<number>;
 }
 
 // The switch of the mutants is a global.
@@ -75,9 +76,32 @@ export function measure(model: number, statesMax: number): ModelSize | null {
   });
 }
 
-/** Says which code all probes so far have run. */
-export function usage(): MutantCoverage {
-  return { executed: switches.executed, executedBy: switches.executedBy };
+/** Returns the EXECUTED flags of each mutant, after all probes so far. */
+export function usage(): Uint8Array {
+  return switches.executed;
+}
+
+export function statesOf(
+  probe: MutatedModel,
+  witnesses: readonly (readonly WitnessStep[])[],
+  statesMax: number,
+): StateSample | null {
+  // No property may end a path before the state in which another one fails.
+  return probing(probe, (probed) =>
+    sampleOf(probed.system({ kind: "assertion", name: "" }, []), witnesses, statesMax),
+  );
+}
+
+export function answers(
+  probe: MutatedModel,
+  name: string,
+  sample: StateSample,
+  former: FormerNames,
+): PropertyAnswers | null {
+  return probing(probe, (probed) => ({
+    answers: answersOf(probed.fresh().model, name, sample, former),
+    executed: switches.executedBy.get(name) ?? new Set(),
+  }));
 }
 
 export function seek(probe: MutatedModel, wanted: Wanted, limit: Limit): QuickSearchResult | null {

@@ -177,11 +177,6 @@ function caveatsOf(report: RepairReport): string[] {
     texts.push(
       "NO MUTANT of the repair had the bug's failure in a short search. Make sure that the check can still fail.",
     );
-  const histories = counted.length === 0 ? [] : rows.flatMap(({ cause }) => cause?.histories ?? []);
-  if (histories.length > 0)
-    texts.push(
-      `In the faulty step, the repair changes ONLY THE HISTORY ${listed(histories)}. Make sure that it does not just stop recording.`,
-    );
   if (switched.length > 0)
     texts.push(
       `A parameter that differs between the versions is read by ${listed(switched)}. Make sure that the repair does not just check less.`,
