@@ -51,7 +51,10 @@ export function sidesParameters(
     given
       .filter((one) => one.side === null || one.side === side.side)
       .map(({ name, value, by }) => ({ name, value, by }));
-  const recorded = Object.entries(ofRepair?.recorded ?? {});
+  // A check raises only the parameters that it does not name, so a recorded default stays unnamed.
+  const recorded = Object.entries(ofRepair?.recorded ?? {}).filter(([name, value]) =>
+    [older, newer].some(({ parameters }) => parameters[name]?.default !== value),
+  );
   const shared = recorded.filter(([name]) => appliesToRepair(name, older, newer));
   for (const [name, value] of shared)
     if (!of(newer).some((one) => one.name === name)) checkRecorded(name, value, older, newer);

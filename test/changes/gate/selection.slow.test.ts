@@ -3,8 +3,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import type { CheckConfig } from "../../../src/changes/gate/config.ts";
-import { dscheck, Scratch } from "../../cli/binary.ts";
+import { dscheck, Scratch, specText } from "../../cli/binary.ts";
 import { ANSWERED, FINAL, pingText } from "./ping.ts";
+import { OUTSIDE } from "./repository.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -16,8 +17,7 @@ const PROPERTIES = `${FINAL} ${ANSWERED}
 /** Returns the exit code, and all output on one line. */
 function run(after: string, words: string): [number | null, string] {
   scratch.write("spec.ts", pingText({ after }));
-  const outside = { GITHUB_ACTIONS: "", GITHUB_STEP_SUMMARY: "", GITHUB_OUTPUT: "", GITHUB_BASE_REF: "" };
-  const { code, stdout, stderr } = dscheck(`${words} --workers 1`.split(" "), scratch.directory, outside);
+  const { code, stdout, stderr } = dscheck(`${words} --workers 1`.split(" "), scratch.directory, OUTSIDE);
   return [code, (stdout + stderr).replaceAll(/\s+/g, " ")];
 }
 
@@ -55,15 +55,48 @@ function configure(...checks: Omit<CheckConfig, "spec">[]): void {
   );
 }
 
+test("a property that no check covers fails the gate, unless the configuration accepts that", () => {
+  configure({ only: "safety" });
+  const [code, text] = run(PROPERTIES, "ci --format json");
+  expect([code, JSON.parse(text)]).toMatchObject([
+    1,
+    { verdict: "holds", uncovered: [{ spec: "spec.ts", properties: ["Answered"] }] },
+  ]);
+  for (const report of ["summary.md", "junit.xml", "results.sarif"])
+    expect(readFileSync(join(scratch.directory, "dscheck-report", report), "utf8")).toContain(
+      "No check covers the property Answered",
+    );
+  configure({ only: "safety" }, { properties: ["Sane"], allowNotes: ["uncovered:Answered"] });
+  expect(run(PROPERTIES, "ci")[0]).toBe(0);
+  configure({ name: "safety", only: "safety" }, { only: "temporal" });
+  expect(run(PROPERTIES, "ci safety")[0]).toBe(0);
+});
+
+test("a check of a seeded bug does not cover a property of the correct protocol", () => {
+  const spec = specText({
+    parameters: 'bug: flag({ default: false, meaning: "the bug" })',
+    model: 'm.invariant("Off", (s) => !s.get(on)); m.invariant("Sane", (s) => s.get(on) !== null);',
+  });
+  scratch.write("spec.ts", spec.replace("{ defineSpec", "{ flag, defineSpec"));
+  configure({ parameters: { bug: true }, expect: "violated:Off" }, { skipProperties: ["Off"] });
+  const { code, stdout } = dscheck(["ci"], scratch.directory, OUTSIDE);
+  expect([code, stdout]).toEqual([1, expect.stringContaining("[uncovered:Off]")]);
+});
+
 test("ci names the properties that no check covers, also from cached results", { tags: "costly" }, () => {
   const larger = { parameters: { tries: 2 }, only: "safety", skipProperties: ["NeverDone", "Sane"] } as const;
   configure({ reduce: true, only: "safety" }, larger);
-  const warning = "No check covers the properties Answered and NeverDone of spec.ts.";
-  expect(run(PROPERTIES, "ci")).toEqual([0, expect.stringContaining(warning)]);
-  expect(readFileSync(join(scratch.directory, "dscheck-report/summary.md"), "utf8")).toContain(warning);
+  expect(run(PROPERTIES, "ci")).toEqual([
+    1,
+    expect.stringMatching(/uncovered:Answered.*uncovered:NeverDone/),
+  ]);
   configure({ reduce: true, only: "safety" }, larger, { only: "temporal" });
-  const { totals, uncovered } = JSON.parse(run(PROPERTIES, "ci --format json")[1]);
-  expect([totals.cached, uncovered]).toEqual([2, [{ spec: "spec.ts", properties: ["NeverDone"] }]]);
+  const { totals, uncovered, exitCode } = JSON.parse(run(PROPERTIES, "ci --format json")[1]);
+  expect([exitCode, totals.cached, uncovered]).toEqual([
+    1,
+    2,
+    [{ spec: "spec.ts", properties: ["NeverDone"] }],
+  ]);
 });
 
 test("a check that asks for temporal properties fails, unless some check of its spec tests one", () => {

@@ -107,7 +107,7 @@ export async function tryRepair(
   const repeated = await repeatTrace(repair, changes, bug);
   if (repeated !== null) return repeated;
   if ((await fitOf(repair, changes)) === "unlimited")
-    return walkSubject(repair, changes, { maxStates: WALK_STATES });
+    return confirmed(repair, changes, await walkSubject(repair, changes, { maxStates: WALK_STATES }));
   const plain = withoutReduce(repair);
   const hasLimit = plain.options.maxStates !== undefined;
   const ordinary = await (hasLimit ? searchSubject(plain, changes, false) : searchBriefly(plain, changes));

@@ -114,10 +114,14 @@ test.each([
   });
 });
 
-test("the verdict names an action of the bug that the repair never enables", () => {
+test("a repair that never enables an action is undecided, unless that doubt is accepted", () => {
   const repair = scratch.write("blocked.ts", SURVIVOR.replace("s.get(alive) > 0", "s.get(alive) > 9"));
-  const { stdout } = dscheck(["diff", BUG, repair, "--max-nodes", "2"]);
-  expect(stdout.replaceAll(/\s+/g, " ")).toMatch(/Verdict REPAIRED: .* NEVER ENABLED in the repair: Fail\./);
+  const textOf = (...words: string[]): string =>
+    dscheck(["diff", BUG, repair, "--max-nodes", "2", ...words]).stdout.replaceAll(/\s+/g, " ");
+  expect(textOf()).toMatch(/its command fails because of the doubt never-enabled:Fail.* Verdict UNDECIDED/);
+  expect(textOf("--allow-note", "never-enabled")).toMatch(
+    /--allow-note never-enabled Verdict REPAIRED: .* NEVER ENABLED in the repair: Fail\./,
+  );
 });
 
 test("a repair may be the new default of a switch", () => {

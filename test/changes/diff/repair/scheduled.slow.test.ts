@@ -94,7 +94,7 @@ test("a repair that only disables an action, and no longer expects it, is no evi
   ]);
 });
 
-test("the verdict says if a repair changes only a history", () => {
+test("a repair that changes only a history is undecided", () => {
   const spec = specOf(
     "",
     `const on = m.cell("on", false);
@@ -102,5 +102,9 @@ test("the verdict says if a repair changes only a history", () => {
     m.action("Flip", (s) => s.set(on, !s.get(on)).record(wasOn, p.bug));
     m.invariant("Off", (s) => !s.get(wasOn));`,
   );
-  expect(afterAdvice(spec, 12).stdout.replaceAll(/\s+/g, " ")).toContain("ONLY THE HISTORY wasOn");
+  const { code, stdout } = afterAdvice(spec, 12);
+  expect([code, stdout.replaceAll(/\s+/g, " ")]).toEqual([
+    152,
+    expect.stringContaining("only the history wasOn"),
+  ]);
 });

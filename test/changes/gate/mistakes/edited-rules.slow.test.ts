@@ -20,6 +20,13 @@ type Edit = readonly (readonly [from: string | RegExp, to: string])[];
 const withCell = (name: string) =>
   ["const net =", `const ${name} = m.cell<number>("${name}", 0); $&`] as const;
 
+const COUNTS_REFUSALS: Edit = [withCell("refused"), ["? done :", "? done.set(refused, 1) :"]];
+
+const TAKES_EVERY_WRITE: Edit = [
+  withCell("data"),
+  [WRITE, "return done.update(stored, (old) => Math.max(old, mine)).update(data, () => mine);"],
+];
+
 function weakerAfter(edit: Edit): OutlineChange[] {
   const repository = queueRepository([{}]);
   repository.write("dscheck.config.ts", configOf([{ parameters: { fencing: true } }], { types: "off" }));
@@ -44,6 +51,17 @@ test.for<[string, Edit]>([
   ],
   ["an equal formula over unchanged rules", [[PROPERTY, "after.get(stored) + slack >= before.get(stored)"]]],
   [
+    "an equal formula with a branch",
+    [[PROPERTY, "(after.get(stored) + slack < before.get(stored) ? false : true)"]],
+  ],
+  [
+    "an equal formula over edited rules",
+    [...COUNTS_REFUSALS, [PROPERTY, "!(before.get(stored) > after.get(stored) + slack)"]],
+  ],
+  ["a goal in other words", [["s.get(stored) === p.grants", "p.grants - s.get(stored) === 0"]]],
+  ["a renamed fault action", [['"Expire"', '"Revoke"']]],
+  ["an edit of the branch that the guarded line takes for a stale write", COUNTS_REFUSALS],
+  [
     "a second way to the goal",
     [
       [
@@ -62,11 +80,36 @@ test.for<[string, Edit]>([
 test.for<[string, Edit, Partial<OutlineChange>]>([
   [
     "a store that takes every write",
-    [
-      withCell("data"),
-      [WRITE, "return done.update(stored, (old) => Math.max(old, mine)).update(data, () => mine);"],
-    ],
+    TAKES_EVERY_WRITE,
     { name: "NoStaleWrite", evidence: expect.stringContaining("lies in edited code") },
+  ],
+  [
+    "the same store with a reworded property",
+    [...TAKES_EVERY_WRITE, [PROPERTY, "after.get(stored) + slack >= before.get(stored)"]],
+    { name: "NoStaleWrite", evidence: expect.stringContaining("lies in edited code") },
+  ],
+  [
+    "a fault action that is renamed and disabled",
+    [
+      ['"Expire"', '"Revoke"'],
+      ["s.get(holder) === null ? undefined", "s.get(holder) === null || s.get(lastToken) > 1 ? undefined"],
+    ],
+    { kind: "fault action", name: "Expire", change: "removed" },
+  ],
+  [
+    "an easier goal",
+    [["s.get(stored) === p.grants", "s.get(stored) >= p.grants - 1"]],
+    { name: "AllWritten", evidence: expect.stringContaining("another answer") },
+  ],
+  [
+    "an action that a step property now exempts",
+    [['meaning: "a write never', 'except: ["Expire"], $&']],
+    { name: "NoStaleWrite", evidence: expect.stringContaining("cannot be compared") },
+  ],
+  [
+    "an exemption for a model that no check has",
+    [[PROPERTY, `${PROPERTY} + 9 * Math.floor(p.clients / 5)`]],
+    { name: "NoStaleWrite", evidence: expect.stringContaining("cannot be compared") },
   ],
   [
     "a property that reads a second variable",

@@ -22,6 +22,11 @@ const STAND = `      const term = s.get(server, i).term + 1;\n`;
 const RECORD = `.record(decisions, value({ term: me.term, chosen }))`;
 const CONFLICT = `function conflict(one: Decision, other: Decision): boolean {\n  return one.term === other.term && one.chosen !== other.chosen;\n}\n`;
 
+const REWORDED = [
+  "s.get(decisions).every((a) => !s.get(decisions).some((b) => conflict(a, b)))",
+  "s.get(decisions).groupBy(({ term }) => term).every((ofTerm) => ofTerm.size === 1)",
+] as const;
+
 // Two bugs. The first violates Agreement, the second fails the assertion.
 const BUGS = {
   lowQuorum: [["me.done || me.votes.size < nodes.majority", "me.done || me.votes.size < nodes.majority - 1"]],
@@ -97,6 +102,18 @@ export const WEAKER: Record<string, SpecEdit> = {
     ],
     edit: [["tolerated: integer({ default: 0", "tolerated: integer({ default: 1"]],
   },
+  "history-function-edited": {
+    bug: "lowQuorum",
+    edit: [["=> all.add(one)", "=> (all.size > 0 ? all : all.add(one))"]],
+  },
+  "exemption-for-new-field": {
+    bug: "lowQuorum",
+    edit: [
+      ["done: false }", "done: false, isEarly: false }"],
+      [`me.set("done", true)`, `me.set("done", true).set("isEarly", true)`],
+      ["s.get(decisions).every(", "nodes.some((i) => s.get(server, i).isEarly) || s.get(decisions).every("],
+    ],
+  },
   "argument-of-property-function": {
     bug: "lowQuorum",
     base: [
@@ -171,6 +188,21 @@ export const HARMLESS: Record<string, SpecEdit> = {
         `    m.action("Stand"`,
         `    const isLeader = (me: ReturnType<typeof Server>) => me.votes.size >= nodes.majority;\n\n    m.action("Stand"`,
       ],
+    ],
+  },
+  "reword-property": { edit: [REWORDED] },
+  "reword-property-and-add-field": {
+    edit: [
+      REWORDED,
+      ["done: false }", "done: false, decidedCount: 0 }"],
+      [`me.set("done", true)`, `me.set("done", true).set("decidedCount", 1)`],
+    ],
+  },
+  "reword-goal-and-rename-variable": {
+    edit: [
+      ["s.get(server, i).votes.size >= nodes.majority", "!(s.get(server, i).votes.size < nodes.majority)"],
+      [/\(server,/g, "(replica,"],
+      [`const server = m.perNode("server"`, `const replica = m.perNode("replica"`],
     ],
   },
   "rename-variable": {

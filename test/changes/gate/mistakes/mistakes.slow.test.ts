@@ -89,7 +89,7 @@ test("a property that catches nothing any more is weaker, even if another one ca
   const repository = changedFrom(before, after);
   const log = unwrapped(repository.ci(GATE).stdout);
   expect(log).toContain(
-    "WEAKER changed property Fits in queue.ts. Its code is the same, but it catches none",
+    "WEAKER changed property Fits in queue.ts. Its meaning is the same, but it catches none",
   );
   expect(log).toContain("npx dscheck queue.ts --property Fits --no-deadlock");
   expectShown(repository, reportOf(repository).weaker[0]);
@@ -97,11 +97,12 @@ test("a property that catches nothing any more is weaker, even if another one ca
 });
 
 test.each([
-  ["((n) => n <= 2)(size)", false, "these test each part of its edit"],
-  ["size < 3", false, "these test each part of its edit"],
-  ["size <= 2 || size === 77", true, "no mutant fully tests"],
-  ["size <= 9", true, "It no longer catches a mistake"],
-  ["size <= 3", true, "It now accepts the steps with which it caught a mistake"],
+  ["((n) => n <= 2)(size)", false, "It gives the same answers as before"],
+  ["size < 3", false, "It gives the same answers as before"],
+  ["size <= 2 || size === 77", true, "no state fully tests"],
+  ["size <= 9", true, "It gives another answer than before in a state of a mutant"],
+  ["size <= 3", true, "It gives another answer than before in a state of a mutant"],
+  ["true", true, "It gives another answer than before in a state of a mutant"],
 ])(
   "the property %s in place of size <= 2 is weaker: %s",
   { tags: "costly" },
@@ -131,7 +132,7 @@ test("a rearrangement of conditions that no mutant tests is weaker", { tags: "co
   ].map((formula) => QUEUE.replace("size <= 2", formula));
   const { weaker } = reportOf(changedFrom(before, after));
   expect(weaker).toMatchObject([
-    { name: "Fits", evidence: expect.stringContaining("no mutant fully tests line 2") },
+    { name: "Fits", evidence: expect.stringContaining("no state fully tests line 2") },
   ]);
 });
 
@@ -160,7 +161,7 @@ test("the text decides about a property that no mutant violates, unless only its
     );
   const edited = reportOf(changedFrom(withOwn("isNear", 50), withOwn("isNear", 60)));
   expect(edited.weaker).toMatchObject([
-    { name: "Far", evidence: "Its text decides, because no mutant of the unedited rules violates it." },
+    { name: "Far", evidence: "Its text decides, because no mutant changes its answer." },
   ]);
   expect(edited.mutants).toMatchObject([{ uncovered: expect.arrayContaining(["Far"]) }]);
   expect(reportOf(changedFrom(withOwn("isNear", 50), withOwn("isClose", 50))).changes).toEqual([]);

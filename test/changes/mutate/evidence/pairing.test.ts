@@ -86,3 +86,10 @@ test.each([
     expect(readFileSync(file, "utf8")).toBe(mutatedSource(placed));
   }
 });
+
+test("a mutant keeps its partner if only the code that it removes is edited", () => {
+  const [before, after] = ["s", "s.refuse()"].map(
+    (refused) => `const f = () => isOld ? ${refused} : s.write(x);`,
+  );
+  expect(pairsOf(before, after)).toEqual(["f s.write(x) = f s.write(x)"]);
+});
