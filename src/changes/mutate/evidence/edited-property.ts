@@ -11,6 +11,7 @@ import type { Answers, StateSample } from "./answers.ts";
 import type { Catalogue, CaughtMutant } from "./catalogue.ts";
 import { hasSteps, type MutantComparison } from "./comparison.ts";
 import { type FormerNames, formerVariable } from "./former-names.ts";
+import { pairedMutants } from "./pairing.ts";
 import type { WitnessStep } from "./witness.ts";
 
 /** The states that are expanded in one model: without a mutant, for all mutants together, and at least for each of them. */
@@ -156,9 +157,10 @@ async function judgeCode(
  * because the other mutants have their counterparts in the old code.
  */
 function editedCodeOf(
-  { now, partners }: MutantComparison,
+  { old, now, former }: MutantComparison,
   { executed }: Compared,
 ): Record<Version, number[]> {
+  const partners = pairedMutants(old.mutants, now.mutants, former, true);
   const kept = new Set([...executed.old].map((at) => partners.get(at)));
   const isCondition = (at: number): boolean =>
     ["condition", "guard"].includes(now.mutants[at].mutant.operator);

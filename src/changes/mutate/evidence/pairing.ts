@@ -1,6 +1,6 @@
 /**
  * Finds the same mutant in two versions of a spec. Layout, comments and files do not matter, and names matter only to
- * tell equal code apart. But code that uses another state variable is other code. A mutant of edited code has no partner.
+ * tell equal code apart. But code that uses another state variable is other code. Most mutants of edited code have no partner.
  */
 
 import { type JavaScriptToken, tokensOf } from "../../../sanitizer/lint/syntax.ts";
@@ -16,7 +16,7 @@ interface Traits {
   readonly edit: string;
   /** The operator and the code that it removes; null if it replaces code. That stays if a call or an operand is added beside it. */
   readonly cut: string | null;
-  /** The operator and the replacement. They stay if only the code that the mutant removes is edited. */
+  /** The operator and the replacement; null if that is too common. */
   readonly rest: string | null;
   /** Like `edit`, with numbers in place of the names of local variables. */
   readonly shape: string;
@@ -32,7 +32,6 @@ const KEYS: readonly ((traits: Traits) => readonly string[] | null)[] = [
   ({ owner, edit, lead }) => [owner, edit, lead],
   ({ owner, edit, isDistinctive }) => (isDistinctive ? [owner, edit] : null),
   ({ owner, cut }) => (cut === null ? null : [owner, cut]),
-  ({ owner, rest, lead }) => (rest === null ? null : [owner, rest, lead]),
   ({ edit, lead }) => [edit, lead],
   ({ edit, isDistinctive }) => (isDistinctive ? [edit] : null),
   ({ owner, shape, lead }) => [owner, shape, lead],
@@ -41,15 +40,23 @@ const KEYS: readonly ((traits: Traits) => readonly string[] | null)[] = [
   ({ outline }) => (outline === null ? null : [outline]),
 ];
 
-/** Returns the index of the new mutant by that of the old one. `former` has the old names of the new version. */
+/** These mutants make the same program of both versions, although the code that they remove is edited. */
+const SAME_RESULT: (typeof KEYS)[number] = ({ owner, rest, lead }) =>
+  rest === null ? null : [owner, rest, lead];
+
+/**
+ * Returns the index of the new mutant by that of the old one. `former` has the old names of the new version.
+ * With `ofSameCode`, a mutant has no partner if it removes edited code.
+ */
 export function pairedMutants(
   before: readonly PlacedMutant[],
   after: readonly PlacedMutant[],
   former: FormerNames = new Map(),
+  ofSameCode = false,
 ): Map<number, number> {
   const [olds, news] = [allTraitsOf(before, new Map()), allTraitsOf(after, former)];
   const partners = new Map<number, number>();
-  for (const keyOf of KEYS) {
+  for (const keyOf of ofSameCode ? KEYS : [...KEYS, SAME_RESULT]) {
     const [oldGroups, newGroups] = [olds, news].map((unpaired) => groupedBy(keyOf, unpaired));
     for (const [key, group] of oldGroups) {
       const others = newGroups.get(key) ?? [];

@@ -72,7 +72,12 @@ function expectShown(repository: Repository, { mistake }: OutlineChange): void {
 }
 
 test("the report names a lost mistake, and its commands show that only the base catches it", () => {
-  const repository = changedFrom(RECORDING, FORGETTING, { ...LARGE, deadlock: false, properties: ["Fits"] });
+  const repository = changedFrom(RECORDING, FORGETTING, {
+    ...LARGE,
+    deadlock: false,
+    properties: ["Fits"],
+    allowNotes: ["uncovered"],
+  });
   const { weaker, mutants } = reportOf(repository);
   expect(weaker).toMatchObject([
     { kind: "mistake", name: "queue.ts:10", evidence: expect.stringContaining("Fits") },
@@ -125,15 +130,26 @@ test("an exemption that hides a bug of the same change is weaker", () => {
   expect([verdict, weaker[0].name]).toEqual(["weaker", "Fits"]);
 });
 
-test("a rearrangement of conditions that no mutant tests is weaker", { tags: "costly" }, () => {
-  const [before, after] = [
-    "size <= 2 && (size > -5 || size < -9)",
-    "(size <= 2 && size > -5) || size < -9",
-  ].map((formula) => QUEUE.replace("size <= 2", formula));
+test.each([
+  ["size <= 2 && (size > -5 || size < -9)", "(size <= 2 && size > -5) || size < -9"],
+  ["size <= 2 && size !== -77", "size <= 2 && size !== -78"],
+  ["size <= 2 && size !== -77", "size <= 2"],
+])("%s becomes %s, which no state tests, and so is weaker", { tags: "costly" }, (...formulas) => {
+  const [before, after] = formulas.map((formula) => QUEUE.replace("size <= 2", formula));
   const { weaker } = reportOf(changedFrom(before, after));
   expect(weaker).toMatchObject([
     { name: "Fits", evidence: expect.stringContaining("no state fully tests line 2") },
   ]);
+});
+
+test.each([
+  ["(s) => s.get(size) >= 2", false],
+  ["(s) => s.get(size) >= 1", true],
+])("the goal %s of a temporal property is weaker: %s", { tags: "costly" }, (goal, isWeaker) => {
+  const [before, after] = ["(s) => 1 < s.get(size)", goal].map((one) =>
+    QUEUE.replace("m.invariant", `m.fair("weak", "Put"); m.eventually("Fills", ${one}); $&`),
+  );
+  expect(reportOf(changedFrom(before, after)).changes).toMatchObject([{ name: "Fills", isWeaker }]);
 });
 
 test("a property with a computed name is not renamed", { tags: "costly" }, () => {
