@@ -157,7 +157,7 @@ test("dscheck ci caches a reduced search apart from an ordinary one, and refuses
     scratch.write(
       "dscheck.config.ts",
       `import { defineConfig } from "dscheck";
-      export default defineConfig({ checks: [{ spec: "pings.ts", properties: ["Few"], deadlock: false, ${fields} }] });`,
+      export default defineConfig({ checks: [{ spec: "pings.ts", properties: ["Few"], allowNotes: ["uncovered"], deadlock: false, ${fields} }] });`,
     );
     const { stdout, stderr } = dscheck(["ci"], scratch.directory);
     return inOneLine(stdout + stderr);

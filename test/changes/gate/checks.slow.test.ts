@@ -139,7 +139,7 @@ describe("a check that holds must have covered its spec", () => {
   );
   const lineOf = (text: string): number => spec.split("\n").findIndex((line) => line.includes(text)) + 1;
   const [jump, lost] = [lineOf('"Jump"'), lineOf('"NothingLost"')];
-  const properties = 'properties: ["NothingLost", "On"]';
+  const properties = 'properties: ["NothingLost", "On"], allowNotes: ["uncovered:Off"]';
   const ci = (fields: string, words: readonly string[] = []): Ran => {
     repository.write("specs/light.ts", spec);
     repository.write("dscheck.config.ts", config("").replace("counts: { distinct: 2 }", fields));
@@ -180,11 +180,10 @@ describe("a check that holds must have covered its spec", () => {
     const ran = ci(`${properties}, allow: { neverEnabled: ["Jump"], vacuous: ["NothingLost"] }`);
     expect(ran).toMatchObject({ code: 0, stderr: "" });
     expect(ran.stdout).not.toMatch(/::(error|notice)|never|vacuous/);
-    expect(ran.stdout.match(/^::.*/gm)).toEqual([expect.stringContaining("covers the property Off")]);
   });
 
   test("an unneeded allowance is reported, and fails nothing", () => {
-    const ran = ci(`properties: ["On"], allow: { neverEnabled: ["Jump", "Switch"] }`);
+    const ran = ci(`properties: ["On"], allowNotes: ["uncovered"], allow: { neverEnabled: ["Jump", "Switch"] }`);
     expect(ran.code).toBe(0);
     expect(ran.stdout).toContain(
       "allow.neverEnabled: Switch no longer causes a doubt; remove it from this list",

@@ -88,7 +88,8 @@ test("dscheck ci gives the same answers", () => {
     "dscheck.config.ts",
     `import { defineConfig } from "dscheck"; export default defineConfig(${JSON.stringify({ checks })});`,
   );
-  const { stdout } = dscheck(["ci", "--workers", "1", "--format", "json"], scratch.directory);
+  const words = ["ci", "--workers", "1", "--format", "json", "--allow-note", "uncovered"];
+  const { stdout } = dscheck(words, scratch.directory);
   expect(JSON.parse(stdout).checks).toMatchObject(
     CASES.map(([name, , , code]) => ({ name, asExpected: code === 0 })),
   );

@@ -19,7 +19,7 @@ const namesIn = (edits: Record<string, SpecEdit>): string[] =>
   Object.keys(edits).filter((name) => !edits[name].onlyGate);
 
 const DOUBTS: Record<string, string> = {
-  "record-lost": "no mutant of the repair violates Agreement",
+  "record-lost": "the repair changes only the history decisions",
   "guard-on-left": "only a budget or bound blocks",
   "assertion-loosened": "changed assertion in OnVote",
   "argument-of-property-function": "it accepts the very states with which the bug violates Agreement",
@@ -55,6 +55,13 @@ test("an exemption in the bug's property is no repair, although a mutant of its 
   ] as const;
   expect(reportOf({ bug: "lowQuorum", edit }).rows).toMatchObject([
     { doubt: expect.stringContaining("changed property Agreement") },
+  ]);
+});
+
+test("a renamed action that no longer records is no repair", { tags: "costly" }, () => {
+  const { edit, ...lost } = WEAKER["record-lost"];
+  expect(reportOf({ ...lost, edit: [...edit, ['"Decide"', '"Commit"']] }).rows).toMatchObject([
+    { doubt: expect.stringContaining("no mutant of the repair violates Agreement") },
   ]);
 });
 

@@ -21,7 +21,7 @@ function changesIn(repository: Repository): string[] {
 }
 
 test.each([
-  ["size <= 2", "size <= 9", ["! changed property Fits through fits"]],
+  ["size <= 2", "size <= 9", ["! changed property Fits through fits", LOST]],
   ['"Fits"', '"Short"', ["changed property Short renamed from Fits"]],
   [
     '"Fits", (s) => fits',
