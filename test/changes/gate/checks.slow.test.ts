@@ -183,7 +183,9 @@ describe("a check that holds must have covered its spec", () => {
   });
 
   test("an unneeded allowance is reported, and fails nothing", () => {
-    const ran = ci(`properties: ["On"], allowNotes: ["uncovered"], allow: { neverEnabled: ["Jump", "Switch"] }`);
+    const ran = ci(
+      `properties: ["On"], allowNotes: ["uncovered"], allow: { neverEnabled: ["Jump", "Switch"] }`,
+    );
     expect(ran.code).toBe(0);
     expect(ran.stdout).toContain(
       "allow.neverEnabled: Switch no longer causes a doubt; remove it from this list",

@@ -58,12 +58,12 @@ test("a repair that fails with a higher bound is not repaired", () => {
   expect(outcomeOf(BY_SIZE)).toEqual([false, 12]);
 });
 
-test.for<[string, string, [boolean, number]]>([
+test.for<[string, string, [boolean | null, number]]>([
   ["is correct", STORE, [true, 0]],
   [
     "fails only above the raised bound",
     STORE.replace("period = 9", "period = 3").replace("mine < s.get(epoch)", "$& - 1"),
-    [false, 12],
+    [null, 12],
   ],
   [
     "deadlocks with a higher bound in an entry of checks",
