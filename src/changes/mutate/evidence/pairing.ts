@@ -1,11 +1,11 @@
 /**
  * Finds the same mutant in two versions of a spec. Layout, comments and files do not matter, and names matter only to
- * tell equal code apart. But code that uses another state variable is other code. A mutant of edited code has no partner.
+ * tell equal code apart. But code that uses another state variable is other code. Most mutants of edited code have no partner.
  */
 
 import { type JavaScriptToken, tokensOf } from "../../../sanitizer/lint/syntax.ts";
 import type { PlacedMutant } from "../read-mutants.ts";
-import { type FormerNames, stateName } from "./former-names.ts";
+import { type FormerNames, formerVariable, stateName } from "./former-names.ts";
 
 /** An expression with fewer tokens, such as `true`, is too common to be recognized outside its function. */
 const TOKENS_MIN = 3;
@@ -16,6 +16,8 @@ interface Traits {
   readonly edit: string;
   /** The operator and the code that it removes; null if it replaces code. That stays if a call or an operand is added beside it. */
   readonly cut: string | null;
+  /** The operator and the replacement; null if that is too common. */
+  readonly rest: string | null;
   /** Like `edit`, with numbers in place of the names of local variables. */
   readonly shape: string;
   /** The operators and the last field of each operand. They stay if `s.get(server, i)` becomes the argument of a helper. */
@@ -38,15 +40,23 @@ const KEYS: readonly ((traits: Traits) => readonly string[] | null)[] = [
   ({ outline }) => (outline === null ? null : [outline]),
 ];
 
-/** Returns the index of the new mutant by that of the old one. `former` has the old names of the new version. */
+/** These mutants make the same program of both versions, although the code that they remove is edited. */
+const SAME_RESULT: (typeof KEYS)[number] = ({ owner, rest, lead }) =>
+  rest === null ? null : [owner, rest, lead];
+
+/**
+ * Returns the index of the new mutant by that of the old one. `former` has the old names of the new version.
+ * With `ofSameCode`, a mutant has no partner if it removes edited code.
+ */
 export function pairedMutants(
   before: readonly PlacedMutant[],
   after: readonly PlacedMutant[],
   former: FormerNames = new Map(),
+  ofSameCode = false,
 ): Map<number, number> {
   const [olds, news] = [allTraitsOf(before, new Map()), allTraitsOf(after, former)];
   const partners = new Map<number, number>();
-  for (const keyOf of KEYS) {
+  for (const keyOf of ofSameCode ? KEYS : [...KEYS, SAME_RESULT]) {
     const [oldGroups, newGroups] = [olds, news].map((unpaired) => groupedBy(keyOf, unpaired));
     for (const [key, group] of oldGroups) {
       const others = newGroups.get(key) ?? [];
@@ -91,10 +101,7 @@ function allTraitsOf(mutants: readonly PlacedMutant[], former: FormerNames): Map
     ...one.matchAll(STATE),
   ]);
   const state = new Map(
-    declared.map(([, constant, name]) => [
-      constant,
-      former.get(stateName(name)) ?? stateName(formerOf(name)),
-    ]),
+    declared.map(([, constant, name]) => [constant, stateName(formerVariable(former, name))]),
   );
   return new Map(mutants.map((one, at) => [at, traitsOf(one, { formerOf, state })]));
 }
@@ -110,6 +117,7 @@ function traitsOf({ source, mutant }: PlacedMutant, vocabulary: Vocabulary): Tra
     owner,
     edit: words.join(" "),
     cut: removed.length < TOKENS_MIN ? null : [operator, ...removed].join(" "),
+    rest: replacement.length < TOKENS_MIN ? null : [operator, ...replacement].join(" "),
     shape: withNumberedNames(words).join(" "),
     outline: outlines[0].length < TOKENS_MIN ? null : JSON.stringify([operator, outlines]),
     lead: lead
