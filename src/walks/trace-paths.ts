@@ -1,7 +1,8 @@
 /** Follows the steps of a trace in a system. A step may match loosely: by its action and its ids. */
 
+import { isDeepStrictEqual } from "node:util";
 import { firstByKey } from "../base/maps.ts";
-import { Stepper } from "../engine/step/stepper.ts";
+import { type Parts, Stepper } from "../engine/step/stepper.ts";
 import type { AttemptedStep, Violation } from "../engine/step/trace.ts";
 import { whyStuck } from "../engine/stuck/stuck-rule.ts";
 import { DEADLOCK } from "../search/finding-names.ts";
@@ -29,15 +30,28 @@ export function pathsAlong(system: ModelSystem, { trace, failedStep }: Violation
 
 /** Returns null if the steps lead to no failure. */
 export function failingPathAlong(system: ModelSystem, violation: Violation): WalkTrace<Ids> | null {
-  const { values } = system.engine;
-  const isStuck = (ids: Ids): boolean =>
-    violation.cannotEnd === true && whyStuck(new Stepper(values.declared), values.all(ids)) !== null;
-  for (const path of pathsAlong(system, violation)) {
-    const end = endOf(system, path);
-    const failure = path.failure ?? system.checkEnd(end) ?? (isStuck(end) ? DEADLOCK : null);
+  const paths = pathsAlong(system, violation);
+  for (const path of paths) {
+    const failure = path.failure ?? system.checkEnd(endOf(system, path));
     if (failure !== null) return { ...path, failure };
   }
-  return null;
+  const stuck = violation.cannotEnd ? stuckPathAmong(system, paths, violation) : undefined;
+  return stuck === undefined ? null : { ...stuck, failure: DEADLOCK };
+}
+
+/** The short search for a final state is slow. So only one path gets it, and none if a path ends as the trace does. */
+function stuckPathAmong(
+  system: ModelSystem,
+  paths: readonly WalkTrace<Ids>[],
+  { trace }: Violation,
+): WalkTrace<Ids> | undefined {
+  const { values } = system.engine;
+  const stepper = new Stepper(values.declared);
+  const lastOf = (path: WalkTrace<Ids>): Parts => values.all(endOf(system, path));
+  return (
+    paths.find((path) => isDeepStrictEqual(stepper.stateOf(lastOf(path)), trace.at(-1)!.state)) ??
+    paths.slice(0, 1).find((path) => whyStuck(stepper, lastOf(path)) !== null)
+  );
 }
 
 function matches(

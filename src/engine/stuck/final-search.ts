@@ -25,6 +25,9 @@ export type Goal = "final" | "step" | ((parts: Parts) => boolean);
 /** The most states of the first search, which has no limit on the excess; of one that must be complete; and of a later one. */
 const STATES_MAX = { first: 300, complete: 20_000, later: 3_000 };
 
+/** A later search only samples, so it also ends after this many calls of the spec. */
+const LATER_CALLS_MAX = 8_000;
+
 /** The excess doubles until so many searches have met their limit on states, or until it is above this and every bound. */
 const [CUTS_MAX, EXCESS_MAX] = [3, 64];
 
@@ -117,6 +120,7 @@ export class FinalSearch {
   #depthFirst(round: Round): RoundEnd {
     const { start, excessMax, statesMax, path, refused } = round;
     const leastExcess = new Map<string, number>();
+    const callsEnd = this.#model.callCount + (statesMax === STATES_MAX.later ? LATER_CALLS_MAX : Infinity);
     let visits = 0;
     const visit = (state: RaisedState, excess: number): RoundEnd | null => {
       const known = this.#known.get(state.key) ?? (this.#isGoal(round, state) ? "reaches" : null);
@@ -130,7 +134,7 @@ export class FinalSearch {
     };
     let end = visit(start, 0);
     for (let last = path.at(-1); last !== undefined && end === null; last = path.at(-1)) {
-      if (visits > statesMax) return "cut";
+      if (visits > statesMax || this.#model.callCount > callsEnd) return "cut";
       const { done, value: step } = last.steps.next();
       if (done) {
         path.pop();

@@ -16,6 +16,8 @@ import { MARK } from "./reaching.ts";
 /** The work (see `FinalSearch.work`) for each direction: this much, and one unit for each stored state. */
 const WORK_MIN = 150_000;
 
+const SHARE_FOR_TRACE = 1 / 3;
+
 interface StuckState {
   readonly state: number;
   readonly depth: number;
@@ -52,7 +54,8 @@ export class ShortSearches {
   conclude(): void {
     const { control } = this.#engine.memory;
     const end = this.#stuck?.depth ?? control[CONTROL.levelCount];
-    this.#grantWork();
+    // A failure is certain by now, and only its trace could be shorter.
+    this.#grantWork(this.#stuck === null ? 1 : SHARE_FOR_TRACE);
     for (let depth = 0; depth < end && this.settle(depth);) depth++;
     if (this.#stuck !== null) noteStuck(this.#engine, this.#stuck);
     else control[STUCK.isDecided] = isAllMarked(this.#engine) ? 1 : 0;
@@ -66,8 +69,8 @@ export class ShortSearches {
         memory.marks[state] = MARK.alone;
   }
 
-  #grantWork(): void {
-    this.#workEnd = this.#rule.work + WORK_MIN + total(this.#engine.memory, STATS.distinct);
+  #grantWork(share = 1): void {
+    this.#workEnd = this.#rule.work + share * (WORK_MIN + total(this.#engine.memory, STATS.distinct));
   }
 
   #unmarkedAt(depth: number): number[] {
