@@ -117,7 +117,7 @@ export const REVISED_FILES: readonly string[] = [
   "raft/modules/check-quorum.ts 3a81e28fce52a2c7 b72d80d5309e491c e15c274880c16210@13 137c119a54d70696@16 3a81e28fce52a2c7@19",
   "raft/modules/chunks.ts 32e73a0c7ac4683d 9e6cc6660867d4bb ad369346e0bd76a5@16 aa0840b81b26ee50@18 32e73a0c7ac4683d@19",
   "raft/modules/compaction.ts fd8e2f960ff22b42 9586104fc9090ba8 f50cfe1d20cbc1ea@16 fd8e2f960ff22b42@19",
-  "raft/modules/configurations.ts dcf9c8ed4a76408f 4174998462e6254b cc5dd112fd64eda3@13 456f619d96da3759@15 113fa359b5e048fe@16 58f80778769fe7da@18 dcf9c8ed4a76408f@19",
+  "raft/modules/configurations.ts 3adb7f58a5a5bd48 c552d26ff027ab20 cc5dd112fd64eda3@13 456f619d96da3759@15 113fa359b5e048fe@16 58f80778769fe7da@18 dcf9c8ed4a76408f@19",
   "raft/modules/conflict-hints.ts f7c10faa76ff1391 37ac84785c685eb7 da6734a62ba70579@13 a8ef7a1d90a6e2e5@16 f7c10faa76ff1391@19",
   "raft/modules/derived-state.ts 8c6fe8698050b36b 7201252acc77c1fc 5ceafdc31a16a7e4@18 8c6fe8698050b36b@19",
   "raft/modules/follower-reads.ts af33743318c66d7d a573afe5f60f2903 2f02a3e8635cc3b2@16 af33743318c66d7d@19",
