@@ -20,7 +20,7 @@ import { reachableWithoutOutage } from "./reachable.ts";
 export type Reach = "reaches" | "stuck" | "excused" | "too large";
 
 /** A final state; any step of the protocol from a state that is not final; or a state that passes a test. */
-export type Goal = "final" | "step" | ((parts: Parts) => boolean);
+type Goal = "final" | "step" | ((parts: Parts) => boolean);
 
 /** The most states of the first search, which has no limit on the excess; of one that must be complete; and of a later one. */
 const STATES_MAX = { first: 300, complete: 20_000, later: 3_000 };

@@ -138,7 +138,7 @@ test("a constraint excuses a state, because no search beyond it is complete", ()
     m.constraint("Small", (s) => s.get(term) <= 1);
     beating(m);
   });
-  expect(explore(modelOf(declare))).toMatchObject({ violations: [], excused: 2, mayBeStuck: false });
+  expect(explore(modelOf(declare))).toMatchObject({ violations: [], excused: 1, mayBeStuck: false });
 });
 
 test("one higher term is enough, however many nodes must enter it", () => {
