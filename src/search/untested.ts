@@ -105,14 +105,14 @@ function openWithoutFaults(stepper: Stepper, property: string, types: readonly s
   return [];
 }
 
-/** Notes the final tests that no state passes. Call this if the spec reaches no final state without faults. */
+/** Call this if the spec reaches no final state without faults. Only a test for the time after crashes expects that. */
 export function noteNeverFinal(engine: Engine): void {
   for (const check of engine.checks.all) {
-    if (check.kind !== "final" || isOnlyForCrashes(engine, check) || isEverTrue(engine, check)) continue;
+    if (check.kind !== "final" || isOnlyForCrashes(engine, check)) continue;
     note(
       "never-final",
       check.name,
-      `No reachable state passes the test ${check.name} of m.final(), so the protocol may never finish. Repair the protocol or the test, or raise the bounds`,
+      `Without faults, no reachable state passes the test ${check.name} of m.final(), so the protocol may never finish. Repair the protocol or the test, or raise the bounds`,
       check.question.of.location,
     );
   }
@@ -127,16 +127,6 @@ function isOnlyForCrashes(engine: Engine, { question }: Check): boolean {
   supposing(() => ask(question, {}, start, start, recorder));
   const read = recorder.reads.map(({ slot }) => stepper.variableAt(slot));
   return read.every((one) => (one.partOf ?? one).name === down);
-}
-
-function isEverTrue({ model, space, checks }: Engine, check: Check): boolean {
-  const ids = new Int32Array(model.slotCount);
-  for (let state = 0; state < space.table.roots.idCount; state++) {
-    if (!space.table.has(state)) continue;
-    space.table.load(state, ids);
-    if (checks.some(check, ids) === true) return true;
-  }
-  return false;
 }
 
 /** Notes the constraints that end every behaviour at its first step. */

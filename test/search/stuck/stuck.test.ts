@@ -205,14 +205,14 @@ describe("a spec that reaches no final state without faults", () => {
     return takeObservations().flatMap((one) => (one.type === "note" ? one.note.kind : []));
   };
 
-  test("may run forever if its final states follow a fault", () => {
+  test("gets only a doubt if its final states follow another fault", () => {
     const declare: Declare = (m) => {
       const state = stateOf(m);
       beating(m);
       m.action("Break", (s) => s.set(state, "broken"), { fault: "other" });
       m.final("Broken", (s) => s.get(state) === "broken");
     };
-    expect(doubtsOf(declare)).toEqual([]);
+    expect(doubtsOf(declare)).toEqual(["never-final"]);
   });
 
   test.each([0, 1])("may run forever if its final states need more than %d crashes", (crash) => {
@@ -238,7 +238,7 @@ describe("a spec that reaches no final state without faults", () => {
     expect(doubtsOf(declare)).toEqual(["never-final"]);
   });
 
-  test("gets a doubt otherwise", () => {
+  test("gets a doubt if it has no faults", () => {
     const declare: Declare = (m) => {
       const state = stateOf(m);
       beating(m);
