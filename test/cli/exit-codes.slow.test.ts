@@ -253,7 +253,7 @@ const HISTORIES: readonly Case[] = [
     files: { "bug.ts": FORGETS_RECORD, "repair.ts": FORGETS_RECORD.replace(".record(count, 1)", "") },
     command: DIFF,
     code: 152,
-    prints: "weaker check",
+    prints: "changes only",
   },
 ];
 
