@@ -46,7 +46,8 @@ export function resultOf(
       : outcomes.stop;
   const { generated, distinct, queued, boundTerminal } = counted;
   const [first] = violations;
-  const isCutShort = first !== undefined && first.kind !== "temporal" && !options.keepGoing;
+  const isCutShort =
+    first !== undefined && first.kind !== "temporal" && !first.cannotEnd && !options.keepGoing;
   const wasDepthFirst = outcomes === null ? isDepthFirst(options) : outcomes.isDepthFirst;
   const depth = isCutShort && !wasDepthFirst ? first.trace.length - 1 : counted.depth;
   const states = { generated, distinct, queued, boundTerminal, depth };

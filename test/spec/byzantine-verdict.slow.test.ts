@@ -25,7 +25,11 @@ test.each<[string, string, CheckOptions, string[] | undefined]>([
     "liveness and deadlock",
     "byzantineQuorum(honest, 1)",
     {},
-    [ENABLES, "faulty nodes always vote (for Ends, the deadlock check)"],
+    [
+      ENABLES,
+      "faulty nodes always vote (for Ends)",
+      "faulty nodes never vote, or always do (for the deadlock check)",
+    ],
   ],
   [
     "safety, with a test that an action creates",

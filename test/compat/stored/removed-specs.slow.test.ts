@@ -37,7 +37,8 @@ test("a stored search continues with a copy of its spec", () => {
   const { stdout, stderr } = run(...words);
   expect(stderr).toContain("the search continues");
   const whole = readFileSync(join(scratch.directory, "installed/plain-zab.json"), "utf8");
-  expect(JSON.parse(stdout)).toMatchObject(JSON.parse(whole));
+  // That copy does not declare a rival leader's wait for its timeout as final, and its budget of requests hid this.
+  expect(JSON.parse(stdout)).toMatchObject({ ...JSON.parse(whole), verdict: "deadlock" });
 });
 
 test("a scenario replays with a copy of its spec", () => {
