@@ -151,10 +151,7 @@ export const acceptsOtherFields = new Scoped(false);
 export function findRecordType(name: string, fields: readonly string[]): RecordType | undefined {
   const exact = byKey.get(keyOf(name, fields));
   if (exact !== undefined || !acceptsOtherFields.value) return exact;
-  const given = new Set(fields);
-  return byKey
-    .values()
-    .find(
-      (type) => type.name === name && (given.isSubsetOf(type.fieldSet) || given.isSupersetOf(type.fieldSet)),
-    );
+  const isComparable = ({ fieldSet }: RecordType): boolean =>
+    fields.filter((field) => fieldSet.has(field)).length === Math.min(fields.length, fieldSet.size);
+  return [...byKey.values()].find((type) => type.name === name && isComparable(type));
 }
