@@ -52,7 +52,9 @@ test.skipIf(NO_SPARK)("a larger model rests on an assumption", { tags: "costly" 
       const bit = m.cell(name, false);
       m.action(name.toUpperCase(), (s) => !s.get(bit) && s.set(bit, true));
     }`;
-  const { code, stdout } = await onSpark(spec(digits), "--format", "json");
+  expect((await onSpark(spec(digits))).text).toContain("[not-checked:final-states]");
+  const allowed = ["--allow-note", "not-checked:final-states"];
+  const { code, stdout } = await onSpark(spec(digits), "--format", "json", ...allowed);
   const { states, shortAudit, conclusion } = JSON.parse(stdout);
   expect([code, states.distinct, shortAudit.isComplete]).toEqual([EXIT.ok, 2 ** 18, false]);
   expect(shortAudit.states).toBeLessThan(states.distinct);
