@@ -10,12 +10,14 @@ import { hasTraitors } from "../../spec/byzantine.ts";
 import { hashOfState } from "../bfs/breadth-first.ts";
 import { rangeOf } from "../bfs/levels.ts";
 import { throwIfStopped } from "../liveness/stopping.ts";
+import { compareByContent } from "../trace/counterexample.ts";
 import { STUCK } from "./control.ts";
 import { MARK } from "./reaching.ts";
 
 /** The work (see `FinalSearch.work`) for each direction: this much, and one unit for each stored state. */
 const WORK_MIN = 150_000;
 
+/** Once a stuck state is known, the search for a shorter trace gets this share of that work. */
 const SHARE_FOR_TRACE = 1 / 3;
 
 interface StuckState {
@@ -54,7 +56,6 @@ export class ShortSearches {
   conclude(): void {
     const { control } = this.#engine.memory;
     const end = this.#stuck?.depth ?? control[CONTROL.levelCount];
-    // A failure is certain by now, and only its trace could be shorter.
     this.#grantWork(this.#stuck === null ? 1 : SHARE_FOR_TRACE);
     for (let depth = 0; depth < end && this.settle(depth);) depth++;
     if (this.#stuck !== null) noteStuck(this.#engine, this.#stuck);
@@ -81,7 +82,9 @@ export class ShortSearches {
       if (memory.marks[state] === MARK.reaches || !space.table.has(state)) continue;
       found.push({ state, hash: hashOfState(parts, idsOf(this.#engine, state), 0) });
     }
-    return found.sort((a, b) => a.hash - b.hash).map(({ state }) => state);
+    const byContent = (a: number, b: number): number =>
+      compareByContent(this.#engine, idsOf(this.#engine, a), idsOf(this.#engine, b));
+    return found.sort((a, b) => a.hash - b.hash || byContent(a.state, b.state)).map(({ state }) => state);
   }
 }
 
