@@ -1,5 +1,5 @@
 /**
- * Proves that dscheck wrote a file, and that nobody has edited it: the file ends with a checksum of its text. No list of
+ * A file of dscheck ends with a checksum of its text, which proves that the file is unchanged. No list of
  * written files is kept, because files move between directories and machines.
  */
 import { createHash, type Hash } from "node:crypto";

@@ -2,7 +2,7 @@
  * The files that a user asks for, such as reports and scenarios. These rules hold for all commands:
  *
  * - An input of the command is never replaced or removed.
- * - Any other file is replaced only if it is empty, or if its checksum proves that dscheck wrote it and nobody edited it.
+ * - Any other file is replaced only if it is empty, or if its checksum proves that it is unchanged since dscheck wrote it.
  * - A source file, such as a scenario or a test, is replaced only by one of its kind, and is never removed.
  *
  * Another process can still change a file between the check and the write.
