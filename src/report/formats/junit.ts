@@ -168,7 +168,7 @@ function casesOf(input: ReportInput): Case[] {
   const deadlock = result.violations.find(({ kind }) => kind === "deadlock");
   if (deadlock !== undefined) cases.push(violationCase("deadlock", deadlock, input));
   else if (run.deadlockChecked) {
-    const decided = judgementOf(result).sawAll;
+    const decided = judgementOf(result).sawAll && !result.mayBeStuck;
     cases.push(
       runCase("deadlock", "deadlock", decided ? "passed" : "skipped", decided ? "" : undecided(input)),
     );
@@ -272,7 +272,7 @@ function violationCase(
 function undecided({ run, result }: ReportInput): string {
   const why = unsoundShortcut(run, result);
   if (why !== null) return `undecided: ${why}`;
-  return result.violations.length > 0 && result.stopped === null
+  return result.violations.length > 0 && result.stopped === null && !judgementOf(result).sawAll
     ? "undecided: the search ended at the first violation; use --continue to check the remaining properties"
     : `undecided: ${verdictInWords(run, result)}`;
 }

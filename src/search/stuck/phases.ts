@@ -1,5 +1,5 @@
 /**
- * The phases that apply engine/stuck/stuck-rule.ts after a complete search without a violation:
+ * The phases that apply engine/stuck/stuck-rule.ts after a complete search:
  *
  *   reach    sweeps over the stored states, backwards and forwards in turn, and marks those that reach a final state
  *   settle   gives the other states a short search, from the last level to the first
@@ -54,7 +54,10 @@ export function stuckPhases(context: WorkerContext): Phases {
 /** Chooses the phase after a search that has expanded all states, and decided its temporal properties. */
 export function afterWholeSearch(context: WorkerContext): PhaseId {
   const { engine, options } = context;
-  const isOpen = options.deadlock && engine.findings.violations().length === 0;
+  // A failed action leaves a step out, so its state could seem stuck.
+  const isOpen =
+    options.deadlock &&
+    engine.findings.violations().every(({ check }) => options.keepGoing && check !== null);
   if (!isOpen || context.isOnDisk || !needsStuckRule(engine.model)) return endExploration(context);
   engine.memory.marks.fill(MARK.open, 0, engine.space.table.roots.idCount);
   return engine.model.finals.length > 0 ? sweepBackwards(context) : afterSweeps(context);

@@ -352,3 +352,16 @@ test("on random graphs, the trace is a shortest one to a state that reaches no f
   });
   await fc.assert(property, { seed: 1, numRuns: seedCount(30, 2000) });
 });
+
+test("--continue finds a stuck state after a violated invariant, and leaves it open after a failed action", () => {
+  const kindsWith = (declare: Declare) => {
+    const masked = job((m) => [beating(m), declare(m)]);
+    const { violations, mayBeStuck } = explore(modelOf(masked), { keepGoing: true });
+    return [violations.map(({ kind }) => kind).sort(), mayBeStuck];
+  };
+  expect(kindsWith((m) => m.invariant("Never", () => false))).toContainEqual(["deadlock", "invariant"]);
+  const throwing = () => {
+    throw new Error("broken");
+  };
+  expect(kindsWith((m) => m.action("Fail", throwing))).toEqual([["action-error"], true]);
+});

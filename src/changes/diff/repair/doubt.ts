@@ -89,7 +89,7 @@ export async function doubtsAbout(
       : (otherModel(checks, renamed) ??
         (await cutTrace(pair.repair, values, bug)) ??
         (await unseenStall(pair.bug, changes, bug)) ??
-        (await otherRecording(pair.repair, changes, bug)));
+        (await otherRecording(pair.repair, changes, bug, withEditedEvents(bug, before, after))));
   // Such a check may be switched off in the repair. But a correct one may read the size of a quorum, so it is only named.
   const switched = switchedChecks(before, after);
   const edits = {
@@ -114,17 +114,34 @@ export async function doubtsAbout(
   };
 }
 
-/** No action reads a history, so a step that only records something else leaves the protocol as it is. */
+/**
+ * No action reads a history, so a step that only records something else leaves the protocol as it is. If the code of its event
+ * is edited, the pass may be due to that edit, whatever else the step changes. `edited` names such actions.
+ */
 async function otherRecording(
   { thread, parameters }: VersionUnderTest,
   changes: ParameterOverrides,
   { run, failure }: CheckedSubject,
+  edited: readonly string[],
 ): Promise<string | null> {
   const first = await thread.call("differingStep", withValues(parameters, changes), failure!);
-  const histories = onlyHistories(run, first?.effects ?? []);
-  return histories.length === 0
-    ? null
-    : `in the first step that differs, the repair changes only the history ${listed(histories)}; if that edit is right, make it in both versions`;
+  if (first === null || first.effects.length === 0) return null;
+  const histories = onlyHistories(run, first.effects);
+  const action = failure!.trace[first.step].actionName!;
+  if (histories.length === 0 && !edited.includes(action)) return null;
+  const what =
+    histories.length > 0 ? `only the history ${listed(histories)}` : `the event that ${action} records`;
+  return `in the first step that differs, the repair changes ${what}; if that edit is right, make it in both versions`;
+}
+
+/** If the bug's property reads a history, returns the actions in which the repair replaces one event by another. */
+function withEditedEvents(bug: CheckedSubject, before: Outline, after: Outline): string[] {
+  if (!readsHistory(bug, before)) return [];
+  return before.declarations.flatMap(({ kind, name, events }) => {
+    const now = after.declarations.find((one) => one.kind === kind && one.name === name)?.events ?? [];
+    const [old, edited] = [new Set(events), new Set(now)];
+    return old.isSubsetOf(edited) || edited.isSubsetOf(old) ? [] : name;
+  });
 }
 
 /** A stall may need steps beyond the bounds. The repair's pass then says nothing, because the bug passes too. */

@@ -94,6 +94,27 @@ test("a repair that only disables an action, and no longer expects it, is no evi
   ]);
 });
 
+test("a repair that edits a recorded event is undecided, also if the step changes a variable", () => {
+  const [bug, repair] = [
+    ["true", "true"],
+    ["false", "s.get(count) > 0"],
+  ].map(([isLocked, event]) =>
+    specOf(
+      "",
+      `const [locked, count] = [m.cell("locked", false), m.cell("count", 0)];
+      const wasOn = m.history("wasOn", false, (_, now: boolean) => now);
+      m.action("Flip", (s) => s.set(locked, ${isLocked}).record(wasOn, ${event}));
+      m.action("Clear", (s) => s.set(count, 0).set(locked, !s.get(locked)));
+      m.invariant("Off", (s) => !s.get(wasOn));`,
+    ),
+  );
+  const { code, stdout } = run(["diff", scratch.write("bug.ts", bug), scratch.write("repair.ts", repair), "--max-nodes", "2"]);
+  expect([code, stdout.replaceAll(/\s+/g, " ")]).toEqual([
+    152,
+    expect.stringContaining("the event that Flip records"),
+  ]);
+});
+
 test("a repair that changes only a history is undecided", () => {
   const spec = specOf(
     "",
