@@ -38,7 +38,7 @@ export function warningsOf({ doubts }: RunInfo): Warning[] {
 /** Returns the doubts, likely causes before their effects, and the calls of `m.accept`. */
 export function doubtsOf(run: RunInfo, result: SearchResult): Note[] {
   const { doubts = [], settled = [] } = run.sizes ?? {};
-  return [...ownDoubtsOf(run, result), ...doubts].filter((one) => !settled.includes(idOfNote(one)));
+  return [...ownDoubtsOf(run, result).filter((one) => !settled.includes(idOfNote(one))), ...doubts];
 }
 
 /** A smaller size that decides the question removes this doubt. */

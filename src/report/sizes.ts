@@ -4,20 +4,21 @@ import type { Note } from "./notes.ts";
 /** One search of one size. */
 export interface SizeRow {
   /**
-   * Why the size was searched. `main`: the command asks for it. `declared`: it is in the spec's `checks`. `larger`: the
-   * main size holds. `smaller`, `reduced`, `bug-finder`: the main size is large. `omitted`: the method of another row
-   * checks no deadlock or temporal property. `progress`: a temporal property is undecided.
+   * Why the size was searched. `main`: the command asks for it. `declared`: it is in the spec's `checks`. `fault`: the spec
+   * implies that fault. `larger`: the main size holds. `smaller`, `reduced`, `bug-finder`: the main size is large. `omitted`:
+   * another row checks no deadlock or temporal property. `progress`: a temporal property is undecided.
    */
   readonly role:
     | "main"
     | "declared"
+    | "fault"
     | "larger"
     | "smaller"
     | "reduced"
     | "bug-finder"
     | "omitted"
     | "progress";
-  /** The name of the entry in `checks`. */
+  /** The name of the entry in `checks`, or of the implied fault. */
   readonly name?: string;
   /** The values of all parameters. A skipped row may lack those that have their defaults. */
   readonly parameters: Readonly<Record<string, number | boolean | string>>;
@@ -31,6 +32,8 @@ export interface SizeRow {
   readonly because?: string;
   /** What the search has stored. A simulation counts its steps. Absent for a skipped row. */
   readonly size?: { readonly count: number; readonly unit: "state" | "set" | "case" | "step" };
+  /** Set if a limit on its states or work has ended the search. */
+  readonly reachedLimit?: true;
   /** What the search has left out. Absent for a skipped row. */
   readonly notChecked?: { readonly properties: readonly string[]; readonly deadlocks: boolean };
   /** The same in words, such as "safety only"; absent if the search has checked everything. */
@@ -43,8 +46,8 @@ export interface SizeRow {
 
 export interface SizeTable {
   readonly rows: readonly SizeRow[];
-  /** The ids of the doubts that another row has removed, such as an action that runs only there. */
+  /** The ids of the doubts of the reported row that another row has removed, such as an action that runs only there. */
   readonly settled: readonly string[];
-  /** The doubts of the other rows, and one for each class of properties that no row has checked. */
+  /** The open doubts of the other rows, and one for each class of properties that no row has checked. */
   readonly doubts: readonly Note[];
 }

@@ -7,7 +7,7 @@ import type { PropertyClass } from "./selection.ts";
 export interface SpecCheck {
   /** A short name for the report, such as "long logs". */
   readonly name?: string;
-  /** Parameter values by name, such as `{ nodes: 4 }`. Omitted parameters keep their defaults. */
+  /** Parameter values by name, such as `{ nodes: 4 }`. Omitted parameters have the command's values. */
   readonly parameters?: Readonly<Record<string, ParameterValue>>;
   /** Fault budgets by name, such as `{ loss: 1, restart: "any" }`. */
   readonly faults?: Readonly<Record<string, FaultAmount>>;
@@ -23,6 +23,8 @@ export interface SpecCheck {
   readonly reduce?: boolean;
   /** As `--skip-idle`. */
   readonly skipIdle?: boolean;
+  /** Only look for a bug among this many states. The row needs no audit, and says "nothing found". */
+  readonly maxStates?: number;
 }
 
 /** An entry of `checks` that the spec accepts. */

@@ -27,9 +27,13 @@ export function severalSizesCommand(file: string, options: CheckedOptions): stri
   return commandFor(file, { ...options, given }, false);
 }
 
-/** After a failure at a size that dscheck has chosen, prints the entry for `checks`. `options` are those of that size. */
+/** After a failure at a size that dscheck has chosen, prints the line that keeps or excludes it. `options` are those of that size. */
 export function regressionAdvice(run: RunInfo, result: SearchResult, options: CheckedOptions): Advice[] {
-  const role = run.sizes?.rows.find(({ isReported }) => isReported)?.role;
+  const { role, name: fault } = run.sizes?.rows.find(({ isReported }) => isReported) ?? {};
+  if (role === "fault") {
+    const reason = `If the protocol is not meant to tolerate ${fault}, add this line to defineSpec:`;
+    return [{ reason, commands: [`notTolerated: ["${fault}"],`] }];
+  }
   if (result.violations.length === 0 || (role !== "larger" && role !== "smaller")) return [];
   const isSize = (name: string): boolean =>
     typeof run.parameters[name] === "number" || run.parameters[name] === ANY;
@@ -46,10 +50,7 @@ export function regressionAdvice(run: RunInfo, result: SearchResult, options: Ch
     ["faults", valuesOf(true)],
     ...others.map(([name, value]) => [name, JSON.stringify(value)] as const),
   ]);
-  const excluding =
-    role === "larger"
-      ? "lower the parameter's max, or list the fault in notTolerated"
-      : "raise the parameter's min";
+  const excluding = role === "larger" ? "lower the parameter's max" : "raise the parameter's min";
   const reason = `To keep this size as a regression check, add this entry to the field checks of defineSpec. If the protocol is not meant for it, ${excluding}.`;
   return [{ reason, commands: [entry ?? "{}"] }];
 }

@@ -9,7 +9,15 @@ import { checkOptions, type RawOptions } from "./options.ts";
 import { givenParameters } from "./options-for-spec.ts";
 import { expected, fieldsOf, nonEmptyText, OBJECT } from "./shapes.ts";
 
-const OPTIONS = ["properties", "skipProperties", "only", "deadlock", "reduce", "skipIdle"] as const;
+const OPTIONS = [
+  "properties",
+  "skipProperties",
+  "only",
+  "deadlock",
+  "reduce",
+  "skipIdle",
+  "maxStates",
+] as const;
 
 const ENTRY = fieldsOf({
   name: v.optional(nonEmptyText(expected("a short text"))),

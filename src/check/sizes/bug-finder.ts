@@ -1,50 +1,35 @@
-/** Runs the bug finder on a large size. Each violation is one that the search of that size would find if it ended. */
-import { setTimeout as pause } from "node:timers/promises";
+/** Runs the bug finder beside a large search. Each violation is one that this search would find if it ended, so no pass waits for it. */
 import { fitting } from "../options/changes.ts";
 import { decisive } from "../options/check-words.ts";
-import {
-  type EndedRow,
-  hasFinding,
-  hasSafety,
-  isSearched,
-  onlySafety,
-  resized,
-  type SizedCheck,
-  stopOf,
-} from "./row.ts";
-import type { RowRunner } from "./row-runner.ts";
+import { type EndedRow, hasFinding, type SearchedRow, type SizedCheck, stopOf } from "./row.ts";
+import { changesOf, hasSafety, onlySafety, rowOptions } from "./row-options.ts";
+import type { RowSource } from "./row-runner.ts";
+import type { RunningRow } from "./running-row.ts";
 
-/** Each turn takes twice as long as the one before, and has another seed. */
-const FIRST_SECONDS = 8;
+/** Each turn has twice as many states as the one before, and another seed. It begins when the search has doubled. */
+const FIRST_STATES = 100_000;
 
-/** The bug finder takes CPU time from the search, so it pauses for this multiple of each turn. */
-const PAUSE_FACTOR = 3;
-
-/** Returns the row of the turn that has a finding, or else of the longest turn. `wrapUp` allows no further turn. */
+/** Returns the row of the turn that has a finding, or else of the longest turn. It looks for deadlocks if `size` does. */
 export async function findBug(
-  runner: RowRunner,
+  runner: RowSource,
   size: SizedCheck,
+  search: RunningRow,
   cancelling: AbortSignal,
-  wrapUp: AbortSignal,
 ): Promise<EndedRow[]> {
-  if (!size.run.deadlockChecked && !hasSafety(size)) return [];
+  const checksDeadlocks = size.run.deadlockChecked && size.options.search.deadlock;
+  if (!checksDeadlocks && !hasSafety(size)) return [];
   const { searchValues = {} } = (await runner.profileOf(size)) ?? {};
-  const { continue: _, ...given } = size.run.deadlockChecked
-    ? decisive(size.options.given)
-    : onlySafety(size);
-  const ending = AbortSignal.any([cancelling, wrapUp]);
+  const { continue: _, ...given } = checksDeadlocks ? decisive(size.options.given) : onlySafety(size);
   let rows: EndedRow[] = [];
-  for (let seed = 1, maxSeconds = FIRST_SECONDS; runner.hasTime && !cancelling.aborted; seed++) {
-    const simulation = { ...fitting("simulate", given), simulate: true, seed, maxSeconds };
-    const options = { ...resized(size, simulation, searchValues), keepsShortcuts: true as const };
+  for (let seed = 1, maxStates = FIRST_STATES; ; seed++, maxStates *= 2) {
+    const simulation = { ...fitting("simulate", given), simulate: true, seed, maxStates };
+    const options = rowOptions(size.options, "support", simulation, changesOf(searchValues));
+    const countOfNext = 2 * search.count;
     const row = await runner.attempt({ role: "bug-finder", options }, cancelling);
     // A stall is no violation, and a search would not report it.
-    if (hasFinding(row) && isSearched(row) && row.result.violations[0].kind !== "no-progress") return [row];
-    if (stopOf(row) !== "sample") break;
+    if (hasFinding(row) && (row as SearchedRow).result.violations[0].kind !== "no-progress") return [row];
+    if (stopOf(row) !== "sample") return rows;
     rows = [row];
-    await pause(PAUSE_FACTOR * maxSeconds * 1000, null, { signal: ending }).catch(() => {});
-    if (ending.aborted) break;
-    maxSeconds *= 2;
+    if (!(await search.until(({ distinct }) => distinct >= countOfNext))) return rows;
   }
-  return rows;
 }

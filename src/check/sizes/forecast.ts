@@ -1,48 +1,46 @@
-/** Estimates from its progress how large a running search becomes. The estimate is usually far too low. */
+/**
+ * Says from its counts whether a search is large. Each test stays true once it is, and reads only counts that every machine
+ * has too. So it does not matter when the progress arrives.
+ */
 import type { Progress } from "../../search/result.ts";
-import { workOf } from "../../search/work.ts";
+
+export type Counts = Pick<Progress, "levels" | "distinct" | "countsSets">;
 
 /** The growth of the levels is the lowest of this many, and is expected to end within `LEVELS_AHEAD` more. */
 const LEVELS_BEHIND = 6;
 const LEVELS_AHEAD = 5;
 
-/** In the recorded searches of test/report/progress/profiles.ts, the estimate is at most about this factor too high. */
-export const EXCESS_MAX = 2;
+/** The first levels say little about the later ones. */
+const FORECAST_STATES_MIN = 200_000;
 
-/** A search with this much work or time is large, unless it is about to end. So is any search after `always` seconds. */
-const LARGE = { work: 15, seconds: 30, shareOfLimit: 0.25, growth: 2, always: 60 };
+const LARGE = { states: 2_000_000, forecast: 4_000_000, sets: 10_000 };
 
-/** `secondsMax` is the value of `--max-seconds`. */
-export function isLarge(progress: Progress, secondsMax: number | null): boolean {
-  const { seconds, countsSets, queued, found } = progress;
-  if (queued === 0 || found !== undefined) return false;
-  const share = LARGE.shareOfLimit * (secondsMax ?? Infinity);
-  if (seconds >= Math.min(LARGE.always, 2 * share)) return true;
-  const hasWorked = !countsSets && workOf({ ...progress, calls: 0 }) >= LARGE.work;
-  return (hasWorked || seconds >= Math.min(LARGE.seconds, share)) && growthLeft(progress) >= LARGE.growth;
+/** An ordinary search gives way to `--reduce` if it has this many states, or is expected to. */
+export const TOO_MANY_STATES = 20_000_000;
+
+export function isLarge({ levels, distinct, countsSets }: Counts): boolean {
+  if (countsSets) return distinct >= LARGE.sets;
+  return distinct >= LARGE.states || statesAtForecast(levels, LARGE.forecast) !== null;
 }
 
-/** Returns the final size of the search, divided by its present one. */
-export function growthLeft({ countsSets, distinct, queued, levels }: Progress): number {
-  if (countsSets) return distinct / Math.max(1, distinct - queued);
-  if (levels.length <= LEVELS_BEHIND) return 1;
-  const recent = levels.slice(-LEVELS_BEHIND - 1);
+/** Returns the states up to the first level after which the search is expected to reach `statesMin`; null if there is none. */
+export function statesAtForecast(levels: readonly number[], statesMin: number): number | null {
+  let states = 0;
+  for (const [depth, width] of levels.entries()) {
+    states += width;
+    const recent = levels.slice(Math.max(0, depth - LEVELS_BEHIND), depth + 1);
+    if (states >= FORECAST_STATES_MIN && states + statesAhead(recent) >= statesMin) return states;
+  }
+  return null;
+}
+
+/** The levels after the widest one are left out, so the estimate is usually far too low. */
+function statesAhead(recent: readonly number[]): number {
   const growth = Math.min(...recent.slice(1).map((width, at) => width / recent[at]));
-  let [width, total] = [levels.at(-1)!, levels.reduce((sum, one) => sum + one, 0)];
-  // The levels after the widest one are left out.
-  for (let ahead = 1; growth > 1 && ahead <= LEVELS_AHEAD; ahead++) {
+  let [width, total] = [recent.at(-1)!, 0];
+  for (let ahead = 1; growth > 1 && recent.length > LEVELS_BEHIND && ahead <= LEVELS_AHEAD; ahead++) {
     width *= growth ** (1 - ahead / LEVELS_AHEAD);
     total += width;
   }
-  return Math.max(1, total / distinct);
-}
-
-/** A stored state takes at least this much memory. */
-const STATE_BYTES_MIN = 16;
-
-/** Whether an ordinary search may end within this further time, and within the memory limit. */
-export function mayEnd(progress: Progress, seconds: number, memoryBytesMax: number): boolean {
-  const factor = growthLeft(progress) / EXCESS_MAX;
-  const bytes = factor * progress.distinct * STATE_BYTES_MIN;
-  return (factor - 1) * progress.seconds <= seconds && bytes <= memoryBytesMax;
+  return total;
 }

@@ -1,69 +1,74 @@
 /**
- * After a pass, searches larger sizes for violations of safety. Each step raises one parameter, and climbs on from a size
- * that holds. A correct protocol may stop with more faults, so deadlocks and temporal properties are left out.
+ * After a pass, searches the main size with each fault that the spec implies, and then looks for a bug in the next larger sizes.
+ * A correct protocol may stop with more faults, so these rows check only safety.
  *
- * The order of the rows and their limits depend only on counts. Idle lanes search the next sizes in advance, but those
- * results are read in the same order, so every machine gives the same rows.
+ * The rows and their limits depend only on counts. They run side by side, but their results are read in order.
  */
 
 import { doubtsOf, isAbsence } from "../../report/doubts.ts";
 import { ACCEPTED, failingNotes, idOfNote, noteFields } from "../../report/notes.ts";
 import type { Resizing } from "../../search/bounds/resizing.ts";
+import { ANY, asLimit } from "../../spec/faults/amounts.ts";
+import type { GivenParameter } from "../options/option-table.ts";
 import {
   type EndedRow,
+  faultsOf,
+  hasFailed,
   hasFinding,
-  hasSafety,
   holds,
+  isSameProtocol,
   isSearched,
-  onlySafety,
-  resized,
   type SearchedRow,
   type SkippedRow,
-  skippedRow,
   stopOf,
 } from "./row.ts";
-import type { RowRunner } from "./row-runner.ts";
+import { changesOf, hasSafety, onlySafety, rowOptions } from "./row-options.ts";
+import type { RowSource } from "./row-runner.ts";
 import { workOfPass } from "./work-limit.ts";
 
-/** The work of all rows, and of the first search of a size. A larger pass raises both. */
-const WORK = { all: 10, first: 3.5 };
+/**
+ * The limits on work: of a row with a fault, of the first search of a larger size, and of all second searches together.
+ * A larger pass raises the first and the last.
+ */
+const WORK = { fault: 3.5, first: 1, rest: 4 };
 
-/** The first states of a search cost the most, so a repeated search gets much more work. */
-const RETRY_FACTOR = 4;
-const FURTHER_MIN = 1.5;
+/** These faults leave no lasting damage, so a protocol that tolerates one tolerates any number. */
+const REPEATABLE = ["restart", "duplication"];
 
-/** A tiny model would otherwise fill the screen. */
-const ROWS_MAX = 12;
+/** A search with one such fault has each state of the main size at least twice: before the fault, and after it. */
+const STATES_FACTOR_OF_ONE = 2;
 
-const NO_PROFILE = "no larger size was tried, because model() did not return in time for other values";
-
-interface Candidate {
-  readonly values: Readonly<Record<string, number>>;
-  /** The number of steps from the main size. */
-  readonly distance: number;
-  readonly parent: SearchedRow;
-  /** The candidate with the lowest product of this and `workMax` is next. */
-  readonly weight: number;
-  workMax: number;
-  search: Promise<EndedRow> | null;
-  unfinished: SearchedRow | null;
+/** `entries` are the rows of the spec's `checks`. Returns the rows up to the first that fails. */
+export async function searchLarger(
+  runner: RowSource,
+  main: SearchedRow,
+  entries: readonly EndedRow[],
+): Promise<EndedRow[]> {
+  const profile = hasSafety(main) ? await runner.profileOf(main) : null;
+  if (profile === null) return [];
+  const own = entries.filter(isSearched).filter((row) => isSameProtocol(main, row) && hasSafety(row));
+  const raisesOnlyBounds = runner.asked.sizes === "higher-bounds";
+  const isNamed = (name: string): boolean => runner.asked.parameters.some((one) => one.name === name);
+  const faults = profile.impliedFaults.filter(
+    (name) => !raisesOnlyBounds && !isNamed(name) && !own.some((row) => faultsOf(row).includes(name)),
+  );
+  const rising = profile.resizings.filter(
+    (one) => mayRise(one, main, own) && (raisesOnlyBounds ? one.role === "bound" : !isNamed(one.name)),
+  );
+  const free = rising.filter(({ tiedTo }) => tiedTo === undefined);
+  const rows = await new Look(runner, main).rows(faults, free);
+  return rows.some(hasFailed) ? rows : [...rows, ...rising.flatMap((one) => tiedRow(main, one))];
 }
 
-export async function searchLarger(runner: RowRunner, main: SearchedRow): Promise<EndedRow[]> {
-  if (!runner.hasTime || !hasSafety(main)) return [];
-  const profile = await runner.profileOf(main);
-  if (profile === null) return [{ ...skippedRow(main, NO_PROFILE), role: "larger" }];
-  const { resizings } = profile;
-  const named = runner.asked.parameters.map(({ name }) => name);
-  const mayRise = ({ name, role }: Resizing): boolean =>
-    runner.asked.sizes === "higher-bounds" ? role === "bound" : !named.includes(name);
-  const free = resizings.filter((one) => one.step !== null && mayRise(one));
-  const climb = new Climb(
-    runner,
-    main,
-    free.filter(({ tiedTo }) => tiedTo === undefined),
-  );
-  return [...(await climb.rows()), ...free.flatMap((one) => tiedRow(main, one))];
+/** A bound must have been hit. An entry with a higher value takes the place of the row. */
+function mayRise(
+  { name, role, value, step, limits }: Resizing,
+  main: SearchedRow,
+  entries: readonly SearchedRow[],
+): boolean {
+  const isHit = main.result.bounds.some((bound) => bound.hit && limits.includes(bound.name));
+  const isDeclared = entries.some(({ run }) => Number(asLimit(run.parameters[name])) > value);
+  return step !== null && !isDeclared && (role !== "bound" || isHit);
 }
 
 function tiedRow({ run }: SearchedRow, { name, value, step, tiedTo }: Resizing): SkippedRow[] {
@@ -73,120 +78,115 @@ function tiedRow({ run }: SearchedRow, { name, value, step, tiedTo }: Resizing):
   return [{ role: "larger", parameters, atDefault, because: `${tiedTo} may have to rise with ${name}` }];
 }
 
-class Climb {
-  readonly #runner: RowRunner;
-  readonly #main: SearchedRow;
-  readonly #resizings: readonly Resizing[];
-  readonly #workFirst: number;
-  readonly #candidates: Candidate[] = [];
-  readonly #seen = new Set<string>();
-  readonly #rows: EndedRow[] = [];
-  #workLeft: number;
+/** A size by its differences from the main one, and its search. */
+interface Step {
+  readonly changes: readonly GivenParameter[];
+  readonly search: Promise<EndedRow>;
+}
 
-  constructor(runner: RowRunner, main: SearchedRow, resizings: readonly Resizing[]) {
+class Look {
+  readonly #runner: RowSource;
+  readonly #main: SearchedRow;
+  readonly #workOfPass: number;
+  readonly #rows: EndedRow[] = [];
+  /** The larger sizes whose first search has reached its limit. */
+  readonly #unfinished: Step["changes"][] = [];
+
+  constructor(runner: RowSource, main: SearchedRow) {
     this.#runner = runner;
     this.#main = main;
-    this.#resizings = resizings;
-    this.#workLeft = Math.max(WORK.all, workOfPass(main.result));
-    this.#workFirst = (this.#workLeft * WORK.first) / WORK.all;
+    this.#workOfPass = workOfPass(main.result);
   }
 
-  async rows(): Promise<EndedRow[]> {
-    this.#climbFrom({ values: {}, distance: 0 }, this.#main, 1);
-    for (let open = this.#open(); open.length > 0; open = this.#open()) {
-      const [next, ...later] = open;
-      const search = this.#searchOf(next);
-      for (const one of later.slice(0, this.#runner.lanes.count - 1))
-        if (one.unfinished === null && this.#workLeft > next.workMax / 2) void this.#searchOf(one);
-      this.#read(next, await search);
+  /** Every neighbour comes first. Then one size joins the faults and bounds that have ended, and the others get the rest of the work. */
+  async rows(faults: readonly string[], rising: readonly Resizing[]): Promise<EndedRow[]> {
+    const workOfFault = Math.max(WORK.fault, this.#workOfPass / faults.length);
+    const withFaults = faults.map((name) => this.#withFault(name, workOfFault));
+    const isIds = ({ role }: Resizing): boolean => role === "cluster" || role === "ids";
+    const withLimits = rising.filter((one) => !isIds(one)).flatMap((one) => this.#first(raised(one)));
+    const withIds = rising.filter(isIds).flatMap((one) => this.#first(raised(one)));
+    const joinable = await this.#read([...withFaults, ...withLimits]);
+    const together = joinable.length > 1 && !this.#hasFailed ? this.#first(joinable.flat()) : [];
+    await this.#read([...withIds, ...together]);
+    if (this.#hasFailed) return this.#rows;
+    const workMax = Math.max(WORK.rest, this.#workOfPass) / this.#unfinished.length;
+    const again = this.#unfinished.map((changes) => this.#look(changes, WORK.first + workMax));
+    await this.#read(again, true);
+    return this.#rows;
+  }
+
+  get #hasFailed(): boolean {
+    return this.#rows.some(hasFailed);
+  }
+
+  /** Lists the rows up to the first failure. Returns the sizes that have ended with more states than the main one. */
+  async #read(steps: readonly Step[], isLast = false): Promise<Step["changes"][]> {
+    const ended: Step["changes"][] = [];
+    for (const { changes, search } of steps) {
+      if (this.#hasFailed) break;
+      const row = await search;
+      if (holds(row) && countOf(row as SearchedRow) !== countOf(this.#main)) ended.push(changes);
+      if (row.role === "larger" && stopOf(row) === "states" && !isLast) this.#unfinished.push(changes);
+      else this.#list(row);
     }
-    if (this.#rows.some(hasFinding)) return this.#rows;
-    return [...this.#rows, ...this.#candidates.flatMap(({ unfinished }) => unfinished ?? [])];
+    return ended;
   }
 
-  /** Returns the candidates that may still be searched, the next one first. */
-  #open(): Candidate[] {
-    const hasRoom = this.#workLeft > 0 && this.#rows.length < ROWS_MAX && this.#runner.hasTime;
-    if (!hasRoom || this.#rows.some(hasFinding)) return [];
-    // A size is searched again only if the rest of the work would take it much further.
-    const comesFurther = (row: SearchedRow): boolean =>
-      stopOf(row) === "states" && this.#workLeft >= FURTHER_MIN * row.work;
-    return this.#candidates
-      .filter(({ unfinished }) => unfinished === null || comesFurther(unfinished))
-      .toSorted((one, other) => one.workMax * one.weight - other.workMax * other.weight);
-  }
-
-  #searchOf(candidate: Candidate): Promise<EndedRow> {
-    const { values, unfinished } = candidate;
-    const faults = this.#resizings.filter(({ role }) => role === "fault").map(({ name }) => name);
-    // The main size has tested the shortcuts on small models.
-    const options = {
-      ...resized(this.#main, onlySafety(this.#main), values, faults),
-      keepsShortcuts: true as const,
-    };
-    const workMax = unfinished === null ? candidate.workMax : Math.min(candidate.workMax, this.#workLeft);
-    candidate.search ??= this.#runner.attempt({ role: "larger", options, workMax });
-    return candidate.search;
-  }
-
-  #read(candidate: Candidate, searched: EndedRow): void {
-    const row = holds(searched) ? this.#unlessInDoubt(searched as SearchedRow) : searched;
-    this.#workLeft -= isSearched(searched) ? searched.work : 0;
-    if (isSearched(row) && stopOf(row) !== undefined) {
-      Object.assign(candidate, { workMax: RETRY_FACTOR * candidate.workMax, search: null, unfinished: row });
-      return;
-    }
-    this.#candidates.splice(this.#candidates.indexOf(candidate), 1);
-    // The spec's own assumptions have refused the values, so they are no size of it.
-    if (!isSearched(row) && row.isRefusedBySpec) return;
+  #list(row: EndedRow): void {
     this.#rows.push(row);
     this.#runner.announce(row);
-    if (!isSearched(row) || !holds(row) || countOf(row) === countOf(candidate.parent)) return;
-    const wakesAction = enabledIn(row).some((name) => isIdleIn(candidate.parent, name));
-    this.#climbFrom(candidate, row, wakesAction ? 0.5 : 2 ** candidate.distance);
+  }
+
+  /** A larger size cannot end with less work than the pass. */
+  #first(changes: Step["changes"]): Step[] {
+    if (this.#workOfPass < WORK.first) return [this.#look(changes, WORK.first)];
+    this.#unfinished.push(changes);
+    return [];
+  }
+
+  #look(changes: Step["changes"], workMax: number): Step {
+    const options = rowOptions(this.#main.options, "look", onlySafety(this.#main), changes);
+    return {
+      changes,
+      search: this.#runner.attempt({ role: "larger", options, workMax, claimsNothing: true }),
+    };
+  }
+
+  #withFault(name: string, workMax: number): Step {
+    return { changes: changesOf({ [name]: 1 }, [name]), search: this.#searchFault(name, workMax) };
+  }
+
+  /** Any number of a fault replaces one if that has no more states. */
+  async #searchFault(name: string, workMax: number): Promise<EndedRow> {
+    const search = async (amount: number | string, maxStates?: number): Promise<EndedRow> => {
+      const given = { ...onlySafety(this.#main), maxStates };
+      const options = rowOptions(this.#main.options, "support", given, changesOf({ [name]: amount }, [name]));
+      return this.#unlessInDoubt(await this.#runner.attempt({ role: "fault", name, options, workMax }));
+    };
+    const mayRepeat = REPEATABLE.includes(name) && this.#workOfPass < WORK.first && !this.#main.result.reduce;
+    if (!mayRepeat) return search(1);
+    const any = await search(ANY, STATES_FACTOR_OF_ONE * countOf(this.#main) + 1);
+    if (holds(any) && !(any as SearchedRow).claimsNothing) return any;
+    const one = await search(1);
+    return hasFinding(any) && !hasFailed(one) ? any : one;
   }
 
   /** A doubt that only a size of dscheck's choice raises must neither fail the check nor pass as "holds". */
-  #unlessInDoubt(row: SearchedRow): EndedRow {
+  #unlessInDoubt(row: EndedRow): EndedRow {
+    if (!isSearched(row) || !holds(row)) return row;
     const known = doubtsOf(this.#main.run, this.#main.result).map(idOfNote);
     const notes = doubtsOf(row.run, row.result).filter(
       (one) => one.kind === ACCEPTED || !(isAbsence(one) || known.includes(idOfNote(one))),
     );
-    const [doubt] = failingNotes(noteFields(notes, { isStrict: true, allowed: [] }));
-    return doubt === undefined ? row : skippedRow(row, doubt.message);
+    const isInDoubt = failingNotes(noteFields(notes, { isStrict: true, allowed: [] })).length > 0;
+    return isInDoubt ? { ...row, claimsNothing: true } : row;
   }
+}
 
-  #climbFrom(from: Pick<Candidate, "values" | "distance">, parent: SearchedRow, weight: number): void {
-    const hit = parent.result.bounds.filter((bound) => bound.hit).map(({ name }) => name);
-    for (const { name, role, value, step, limits } of this.#resizings) {
-      if (role === "bound" && !limits.some((limit) => hit.includes(limit))) continue;
-      const values = { ...from.values, [name]: (from.values[name] ?? value) + step! };
-      const key = JSON.stringify(this.#resizings.map((one) => values[one.name]));
-      if (this.#seen.has(key)) continue;
-      this.#seen.add(key);
-      this.#candidates.push({
-        ...{
-          values,
-          distance: from.distance + 1,
-          parent,
-          workMax: this.#workFirst,
-          search: null,
-          unfinished: null,
-        },
-        weight: role === "cluster" || role === "ids" ? 2 * weight : weight,
-      });
-    }
-  }
+function raised({ name, role, value, step }: Resizing): GivenParameter[] {
+  return changesOf({ [name]: value + step! }, role === "fault" ? [name] : []);
 }
 
 function countOf({ result }: SearchedRow): number {
   return result.reduce?.sets?.stored ?? result.states.distinct;
-}
-
-function enabledIn({ result }: SearchedRow): string[] {
-  return Object.keys(result.coverage.actions).filter((name) => result.coverage.actions[name].enabled > 0);
-}
-
-function isIdleIn({ result }: SearchedRow, action: string): boolean {
-  return result.coverage.actions[action]?.enabled === 0;
 }

@@ -9,7 +9,7 @@ import type { SizeRow } from "../../report/sizes.ts";
 import type { SearchResult } from "../../search/result.ts";
 import type { GivenParameter } from "../options/option-table.ts";
 import type { CheckedOptions } from "../options/options.ts";
-import { type EndedRow, isSearched, type SearchedRow } from "./row.ts";
+import { type EndedRow, hasFailed, isSearched, type SearchedRow, stopOf } from "./row.ts";
 
 /** A row names at most this many properties. */
 const NAMES_MAX = 2;
@@ -30,6 +30,7 @@ export function listedRow(row: EndedRow, asked: CheckedOptions): SizeRow {
     size: sizeOf(result),
     notChecked: { properties, deadlocks },
     ...(scope !== null && { scope }),
+    ...(stopOf(row) === "states" && { reachedLimit: true }),
     command: run.command,
   };
 }
@@ -55,8 +56,11 @@ export function valuesInWords(
 }
 
 /** Only the main size must reach all its goals by itself. */
-function outcomeOf({ role, run, result }: SearchedRow): SizeRow["outcome"] {
+function outcomeOf(row: SearchedRow): SizeRow["outcome"] {
+  const { role, run, result, claimsNothing } = row;
   const { verdict, kind } = conclusionOf(run, result);
+  const hasLooked = [undefined, "states", "bounds"].includes(stopOf(row));
+  if (claimsNothing && hasLooked && !hasFailed(row)) return "nothing-found";
   if (verdict === "holds-within" || (verdict === "unreached" && role !== "main")) return "holds";
   if (verdict !== "stopped") return verdict;
   return kind === "undecided" || kind === "nothing-found" ? kind : "unfinished";

@@ -5,20 +5,20 @@
 
 import type { Note } from "../../report/notes.ts";
 import { placeOf } from "../../report/run-info.ts";
-import { asLimit } from "../../spec/faults/amounts.ts";
 import { decisive } from "../options/check-words.ts";
 import {
   type EndedRow,
-  hasFinding,
+  faultsOf,
+  hasFailed,
   isRequired,
+  isSameProtocol,
   isSearched,
-  resized,
   type SearchedRow,
   type SizedCheck,
-  selectedNames,
   stopOf,
 } from "./row.ts";
-import type { RowRunner } from "./row-runner.ts";
+import { changesOf, rowOptions, selectedNames } from "./row-options.ts";
+import type { RowSource } from "./row-runner.ts";
 import {
   expectedActions,
   ordinaryOptions,
@@ -41,7 +41,7 @@ interface Omitted {
 }
 
 /** Returns the further rows that cover what the passing rows have omitted. */
-export async function searchOmitted(runner: RowRunner, rows: readonly EndedRow[]): Promise<EndedRow[]> {
+export async function searchOmitted(runner: RowSource, rows: readonly EndedRow[]): Promise<EndedRow[]> {
   const added: EndedRow[] = [];
   for (const row of rows.filter(isSearched).filter(isRequired).filter(sawAll)) {
     const isCovered = (): boolean => isNothing(omittedBy(row, [...rows, ...added]));
@@ -52,14 +52,14 @@ export async function searchOmitted(runner: RowRunner, rows: readonly EndedRow[]
       // A larger size would be undecided too.
       const isUndecided = stopOf(covering) === "bounds";
       if (isUndecided) added.push(...(await testProgress(runner, covering)));
-      if (added.some(hasFinding)) return added;
+      if (added.some(hasFailed)) return added;
       if (isUndecided || isCovered()) break;
     }
   }
   return added;
 }
 
-async function* coveringSizes(runner: RowRunner, row: SearchedRow): AsyncGenerator<SearchedRow> {
+async function* coveringSizes(runner: RowSource, row: SearchedRow): AsyncGenerator<SearchedRow> {
   const { run, result } = row;
   const size = row.standsFor ?? row;
   const sets = result.reduce?.sets?.stored;
@@ -77,7 +77,7 @@ async function* coveringSizes(runner: RowRunner, row: SearchedRow): AsyncGenerat
       options: ordinaryOptions(size, values, resizings),
       workMax,
     });
-    if (hasFinding(itself) || (sawAll(itself) && runsAll(itself, actions))) yield itself as SearchedRow;
+    if (hasFailed(itself) || (sawAll(itself) && runsAll(itself, actions))) yield itself as SearchedRow;
   }
   const excludesItself = triesItself || wasTried || row.standsFor !== undefined;
   yield* smallerSizes(runner, size, { role: "omitted", actions, ...(excludesItself && { excludesItself }) });
@@ -88,21 +88,18 @@ function actionsOf(row: SearchedRow): string[] {
   return expectedActions(row).filter((name) => row.result.coverage.actions[name]?.enabled > 0);
 }
 
-/** A flag or a choice selects another protocol, whose deadlocks say nothing about this one's. */
+/** The deadlocks of another protocol, or of a size that lacks one of its faults, say nothing about a row. */
 function covers(other: SearchedRow, row: SearchedRow): boolean {
-  const isSameProtocol = Object.entries(row.run.parameters).every(
-    ([name, value]) => typeof asLimit(value) === "number" || value === other.run.parameters[name],
-  );
-  return isSameProtocol && runsAll(other, actionsOf(row));
+  const hasFaults = faultsOf(row).every((name) => faultsOf(other).includes(name));
+  return !other.claimsNothing && isSameProtocol(row, other) && hasFaults && runsAll(other, actionsOf(row));
 }
 
 /** Looks for a stall of a temporal property that the bounds have left undecided. */
-export async function testProgress(runner: RowRunner, row: SearchedRow): Promise<EndedRow[]> {
+export async function testProgress(runner: RowSource, row: SearchedRow): Promise<EndedRow[]> {
   const { searchValues = {} } = (await runner.profileOf(row)) ?? {};
-  if (!runner.hasTime) return [];
   const { continue: _, reduce, skipIdle, ...kept } = decisive(row.options.given);
   const given = { ...kept, simulate: true, requireProgress: true, maxStates: PROGRESS_STATES };
-  const options = { ...resized(row, given, searchValues), keepsShortcuts: true as const };
+  const options = rowOptions(row.options, "support", given, changesOf(searchValues));
   return [await runner.attempt({ role: "progress", options })];
 }
 
@@ -124,12 +121,13 @@ export function doubtsOfOmitted(rows: readonly EndedRow[]): Note[] {
 /** Whether the deadlocks of every passing row are decided in some row. */
 export function coversDeadlocks(rows: readonly EndedRow[]): boolean {
   return rows
-    .filter(isRequired)
     .filter(sawAll)
+    .filter(isRequired)
     .every((row) => !omittedBy(row, rows).deadlocks);
 }
 
-const UNCOVERED = "and the ordinary search has decided that in no smaller size in which every action runs";
+const UNCOVERED =
+  "and the ordinary search has decided that in no smaller size with its faults in which every action runs";
 
 function deadlockDoubt(): Note {
   return {

@@ -1,9 +1,9 @@
 /**
  * Runs the rows of one command, in threads of this process. They share its bundle, its workers, its progress line, and its
- * limits on time and memory. The runner decides nothing; schedule.ts does.
+ * limits on time and memory. Only the runner reads the clock and the memory. It chooses no row; schedule.ts does.
  */
 
-import { EXIT, UserError, writeInternalError } from "../../base/errors.ts";
+import { EXIT, UserError } from "../../base/errors.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SizeRow } from "../../report/sizes.ts";
 import { freeReserved } from "../../search/memory/reserved.ts";
@@ -17,32 +17,30 @@ import type { SearchOnce } from "../attempts/run-attempts.ts";
 import type { Surroundings } from "../attempts/search-or-simulate.ts";
 import { errorData } from "../errors/error-data.ts";
 import { describeRun, explainResult } from "../explain/explain.ts";
+import { decisive } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import type { SpecToCheck } from "../prepare/unloaded-spec.ts";
 import type { Profile } from "../trials/questions/profile.ts";
 import { Trials } from "../trials/trials.ts";
-import { answerOr } from "../trials/tried.ts";
+import { NO_MEMORY } from "../trials/tried.ts";
 import { isLarge } from "./forecast.ts";
 import { Lanes, type WorkerShare } from "./lanes.ts";
 import { listedRow, valuesInWords } from "./listed-row.ts";
 import {
   type EndedRow,
-  isRequired,
   type PlannedRow,
   type SearchedRow,
   type SizedCheck,
-  skippedRow,
+  type SkippedRow,
   stopOf,
   valuesOf,
 } from "./row.ts";
+import { rowOptions } from "./row-options.ts";
 import { RunningRow } from "./running-row.ts";
 import { RowWorkLimit } from "./work-limit.ts";
 
-/** A row with a limit on work gets this many seconds for each unit. That only ends a spec that never returns. */
-const SECONDS_PER_WORK = 30;
-
-/** The question declares dozens of models, and competes with the workers for the cores. */
-const PROFILE_SECONDS_MAX = 60;
+/** This limit ends a spec that never returns for other parameters. */
+const PROFILE_SECONDS_MAX = 600;
 
 /** A search that begins after the time limit only reports that limit. */
 const SECONDS_MIN = 0.01;
@@ -57,7 +55,13 @@ export interface RowSetting extends Pick<Surroundings, "path" | "searchOnce" | "
 }
 
 /** The error of a row that was still waiting when the time ran out, or at an interrupt. */
-export class NotBegun extends UserError {}
+class NotBegun extends UserError {}
+
+/** How time, memory or an interrupt has ended a row. */
+export type Shortage = Pick<NonNullable<SearchResult["stopped"]>, "by" | "message">;
+
+/** The parts of the runner with which rows are chosen. A test can give recorded results. */
+export type RowSource = Pick<RowRunner, "asked" | "attempt" | "profileOf" | "announce">;
 
 export class RowRunner {
   readonly asked: CheckedOptions;
@@ -72,8 +76,9 @@ export class RowRunner {
   readonly #announced = new Set<EndedRow>();
   readonly #explained = new Map<SearchResult, Promise<SearchResult>>();
   readonly #profiles = new Map<string, Promise<Profile | null>>();
-  /** Set once a required row has stopped. Further rows need not begin only to report the same limit. */
-  #lacksVerdict = false;
+  readonly #ending = new AbortController();
+  #shortage: Shortage | null = null;
+  #hasEndedRow = false;
 
   constructor(spec: SpecToCheck, setting: RowSetting) {
     this.asked = spec.options;
@@ -82,18 +87,13 @@ export class RowRunner {
     this.#setting = setting;
   }
 
-  /** The time until `--max-seconds`. */
-  get secondsLeft(): number {
+  /** The first shortage. With one, the command cannot pass. */
+  get shortage(): Shortage | null {
+    return this.#setting.hooks.signal?.aborted ? { by: "interrupt", message: "interrupted" } : this.#shortage;
+  }
+
+  get #secondsLeft(): number {
     return (this.asked.search.secondsMax ?? Infinity) - (performance.now() - this.#began) / 1000;
-  }
-
-  get isInterrupted(): boolean {
-    return this.#setting.hooks.signal?.aborted === true;
-  }
-
-  /** Whether a further row may begin. */
-  get hasTime(): boolean {
-    return !this.isInterrupted && this.secondsLeft > 0;
   }
 
   /** Begins a row as soon as a lane is free. `cancelling` ends it. */
@@ -103,24 +103,9 @@ export class RowRunner {
     return running;
   }
 
-  /** Runs a row that the command can do without. It is skipped if the spec or dscheck refuses it. */
+  /** Runs a row. It is skipped if it cannot begin: the spec refuses its options, or the command has stopped. */
   async attempt(row: PlannedRow, cancelling?: AbortSignal): Promise<EndedRow> {
-    try {
-      const searched = await this.start(row, cancelling).done;
-      const { failure } = searched.result;
-      if (failure?.kind === "internal") writeInternalError(failure.message);
-      return failure === null ? searched : skippedRow(searched, failure.message);
-    } catch (error) {
-      const { code, message, stack } = errorData(error);
-      if (code === EXIT.internal) writeInternalError(stack!);
-      const parameters = valuesOf(row.options.parameters);
-      return {
-        role: row.role,
-        parameters,
-        because: message,
-        ...(code !== EXIT.internal && { isRefusedBySpec: true }),
-      };
-    }
+    return this.start(row, cancelling).done.catch((error) => skippedFor(row, error));
   }
 
   /** Gives a decided row to the caller, once. */
@@ -130,14 +115,14 @@ export class RowRunner {
     this.#setting.hooks.onSize?.(listedRow(row, this.asked));
   }
 
-  /** Returns null after an interrupt or the time limit, or if the spec does not return for other parameters. */
-  profileOf({ run, options }: SizedCheck): Promise<Profile | null> {
-    const { path, hooks } = this.#setting;
-    return this.#profiles.getOrInsertComputed(JSON.stringify(run.parameters), async () => {
-      const trials = new Trials({ path, bundling: this.#spec.bundling, options, run }, hooks.signal);
-      const secondsMax = Math.max(SECONDS_MIN, Math.min(PROFILE_SECONDS_MAX, this.secondsLeft));
-      return answerOr(await trials.ask("profile", null, secondsMax), null);
-    });
+  /** Returns null after a shortage. */
+  profileOf(size: SizedCheck): Promise<Profile | null> {
+    return this.#profiles.getOrInsertComputed(JSON.stringify(size.run.parameters), () => this.#profile(size));
+  }
+
+  /** Asks for the profile beside the search, if a lane is free. */
+  prepare(size: SizedCheck): void {
+    if (this.lanes.count > 1) void this.profileOf(size);
   }
 
   /** Returns the result of a row with the source lines and causes of its failures. */
@@ -149,6 +134,7 @@ export class RowRunner {
 
   /** Ends the rows that still run, and waits for their threads. */
   async cancelAll(): Promise<void> {
+    this.#ending.abort();
     for (const running of this.#all) running.cancel();
     await Promise.allSettled([...this.#all.map(({ done }) => done), ...this.#profiles.values()]);
   }
@@ -158,23 +144,53 @@ export class RowRunner {
     for (const progress of this.#progresses) progress[Symbol.dispose]();
   }
 
+  async #profile({ run, options }: SizedCheck): Promise<Profile | null> {
+    const { path, hooks } = this.#setting;
+    const signal = AbortSignal.any([this.#ending.signal, hooks.signal ?? []].flat());
+    const trials = new Trials({ path, bundling: this.#spec.bundling, options, run }, signal);
+    const secondsMax = Math.max(SECONDS_MIN, Math.min(PROFILE_SECONDS_MAX, this.#secondsLeft));
+    const tried = await trials.ask("profile", null, secondsMax);
+    if (tried.outcome === "answered") return tried.answer;
+    if (signal.aborted) return null;
+    const lacksMemory = tried === NO_MEMORY;
+    const why = lacksMemory ? "--max-memory leaves no room" : "model() has not returned in time";
+    this.#shortage ??= { by: lacksMemory ? "memory" : "seconds", message: `${why} for the other sizes` };
+    return null;
+  }
+
   async #runInLane(row: PlannedRow, running: RunningRow): Promise<SearchedRow> {
     const taken = this.lanes.take();
     const lane = taken instanceof Promise ? await taken : taken;
     this.#running.push(running);
     try {
       if (running.isCancelled) throw new UserError(EXIT.interrupted, "interrupted");
-      if (this.#lacksVerdict) throw new NotBegun(EXIT.stopped, "the command has stopped before it");
+      this.#expectTime();
       const searched = await this.#search(row, running, lane);
-      this.#lacksVerdict ||=
-        isRequired(row) && !running.isCancelled && !this.hasTime && stopOf(searched) !== undefined;
-      const { workMax, ...unlimited } = row;
-      return isCutAtFailure(searched) ? await this.#search(unlimited, running, lane) : searched;
+      // An error may be due to a fault that the audit would name.
+      const isUnclear = isCutAtFailure(searched) || (row.claimsNothing && searched.result.failure !== null);
+      const last = isUnclear ? await this.#search(withoutLimits(row), running, lane) : searched;
+      if (!running.isCancelled) this.#noteStop(last);
+      return last;
     } finally {
       this.#running.splice(this.#running.indexOf(running), 1);
       lane.end();
       if (this.#all.length > 1) void freeReserved();
     }
+  }
+
+  /** The first search always begins, so that there is a report. */
+  #expectTime(): void {
+    const by = this.shortage?.by;
+    const hasStopped = this.#secondsLeft <= 0 || by === "seconds" || by === "interrupt";
+    if (!hasStopped || !this.#hasEndedRow) return;
+    this.#shortage ??= { by: "seconds", message: `stopped at --max-seconds ${this.asked.search.secondsMax}` };
+    throw new NotBegun(EXIT.stopped, "the command has stopped before it");
+  }
+
+  #noteStop(row: SearchedRow): void {
+    this.#hasEndedRow = true;
+    const by = stopOf(row);
+    if (by === "seconds" || by === "memory" || by === "capacity") this.#shortage ??= row.result.stopped;
   }
 
   async #search(row: PlannedRow, running: RunningRow, lane: WorkerShare): Promise<SearchedRow> {
@@ -208,13 +224,11 @@ export class RowRunner {
     };
   }
 
-  #withTimeLeft({ options, workMax }: PlannedRow): CheckedOptions {
+  #withTimeLeft({ options }: PlannedRow): CheckedOptions {
     // The first search has the whole time. A resumed one counts it in its own way.
     if (this.#all.length === 0) return options;
-    const own = options === this.asked ? null : options.search.secondsMax;
-    const seconds = Math.min(this.secondsLeft, own ?? Infinity, SECONDS_PER_WORK * (workMax ?? Infinity));
-    if (seconds === Infinity) return options;
-    const secondsGiven = this.asked.search.secondsMax ?? seconds;
+    const [seconds, secondsGiven] = [this.#secondsLeft, this.asked.search.secondsMax];
+    if (secondsGiven === null) return options;
     return {
       ...options,
       search: { ...options.search, secondsMax: Math.max(SECONDS_MIN, seconds), secondsGiven },
@@ -237,7 +251,7 @@ export class RowRunner {
       signal: running.signalWith(signal),
       workersMax: () => this.lanes.workersOfRow,
       onProgress: (progress) => {
-        if (row.workMax === undefined && isLarge(progress, this.asked.search.secondsMax)) lane.giveWay();
+        if (row.workMax === undefined && isLarge(progress)) lane.giveWay();
         running.noteProgress(progress);
         if ((this.#running.at(0) ?? running) === running) show(progress);
       },
@@ -263,6 +277,25 @@ export class RowRunner {
       throw new UserError(EXIT.rule, options.plan.givenUp.reduce ?? "--reduce does not apply");
     };
   }
+}
+
+/** Throws unless the error says that the row could not begin. */
+export function skippedFor({ role, name, options }: PlannedRow, error: unknown): SkippedRow {
+  const { code, message } = errorData(error);
+  if (code === EXIT.internal || code === EXIT.system) throw error;
+  const isRefusedBySpec = !(error instanceof NotBegun) && code !== EXIT.interrupted;
+  return {
+    role,
+    ...(name !== undefined && { name }),
+    parameters: valuesOf(options.parameters),
+    because: message,
+    ...(isRefusedBySpec && { isRefusedBySpec }),
+  };
+}
+
+/** Returns the row as its printed command searches it. */
+function withoutLimits({ workMax, claimsNothing, options, ...row }: PlannedRow): PlannedRow {
+  return { ...row, options: rowOptions(options, "support", decisive(options.given)) };
 }
 
 /** Whether the limit on work has come within the level of a failure. The row's command would complete that level. */

@@ -14,6 +14,7 @@ export class RunningRow {
   readonly #watchers = new Set<(progress: Progress) => void>();
   readonly #ended: Promise<false>;
   #isOver = false;
+  #count = 0;
 
   constructor(row: PlannedRow, search: (self: RunningRow) => Promise<SearchedRow>, cancelling?: AbortSignal) {
     this.row = row;
@@ -26,6 +27,11 @@ export class RunningRow {
       cancelling?.removeEventListener("abort", this.cancel);
     });
     this.#ended = Promise.allSettled([this.done]).then(() => false);
+  }
+
+  /** The states or sets in the last progress. */
+  get count(): number {
+    return this.#count;
   }
 
   get isCancelled(): boolean {
@@ -44,6 +50,7 @@ export class RunningRow {
   }
 
   noteProgress(progress: Progress): void {
+    this.#count = progress.distinct;
     for (const watch of this.#watchers) watch(progress);
   }
 

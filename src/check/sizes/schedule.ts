@@ -1,18 +1,22 @@
 /**
  * Decides which sizes of a model a check searches. Each search is a row, with its own bounds and its own result:
  *
- * 1. The main size (main-size.ts), and the sizes in the spec's `checks` (declared.ts).
+ * 1. The main size (main-size.ts), and the entries of the spec's `checks` (plan.ts).
  * 2. Rows for the deadlocks and temporal properties that these have not decided (omitted.ts).
- * 3. After a pass without `checks`, larger sizes (larger.ts).
+ * 3. The faults that the spec implies, and larger sizes (larger.ts).
+ * 4. A full check of such a size, if only that can settle a doubt (evidence.ts).
  *
  * A check of one model has only its main search, and step 2. One row gives the verdict (decide.ts).
+ * The rows of a pass depend only on the spec, the command and counts. If time or memory ends a row, there is no pass.
  */
 import { judgementOf } from "../../report/conclusion.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
+import type { CheckedOptions } from "../options/options.ts";
 import { withoutVerdict } from "../simulate/outcome.ts";
 import { decidingRow, mainRow, sizesOf } from "./decide.ts";
-import { searchDeclared, usesChecks } from "./declared.ts";
+import { searchDeclared } from "./declared.ts";
+import { searchForEvidence } from "./evidence.ts";
 import { searchLarger } from "./larger.ts";
 import { searchMainSize } from "./main-size.ts";
 import { searchOmitted, testProgress } from "./omitted.ts";
@@ -23,24 +27,33 @@ import type { RunningRow } from "./running-row.ts";
 /** Returns the row that gives the verdict. Its `run.sizes` lists all rows. */
 export async function searchSizes(runner: RowRunner, main: RunningRow, run: RunInfo): Promise<SearchedRow> {
   const sizes = run.implementation === undefined ? runner.asked.sizes : "one";
-  const isDeclared = sizes === "several" && usesChecks(runner.asked, run);
-  const hasOthers = sizes === "several" || sizes === "main";
-  const looksBeyond = (sizes === "several" && !isDeclared) || sizes === "higher-bounds";
-  const rows = await (isDeclared ? searchDeclared(runner, run, main) : searchAlone(runner, main, hasOthers));
-  const passes = (): boolean => judgementOf(decidingRow(rows).result).isPass;
+  const looksBeyond = sizes === "several" || sizes === "higher-bounds";
+  if (looksBeyond) runner.prepare({ run, options: runner.asked });
+  const rows = await searchRequired(runner, main, run, sizes);
+  const passes = (): boolean => judgementOf(decidingRow(rows).result).isPass && runner.shortage === null;
   if (isUndecided(runner, decidingRow(rows))) rows.push(...(await testProgress(runner, decidingRow(rows))));
-  if (!passes() && rows.length === 1 && rows[0].role === "main") return decidingRow(rows);
+  if (!judgementOf(decidingRow(rows).result).isPass && rows.length === 1 && rows[0].role === "main")
+    return decidingRow(rows);
   for (const row of rows) runner.announce(row);
+  const entries = rows.filter(({ role }) => role === "declared");
   if (passes() && expectsPass(runner)) rows.push(...(await searchOmitted(runner, rows)));
-  if (passes() && looksBeyond && mainRow(rows)!.role === "main")
-    rows.push(...(await searchLarger(runner, mainRow(rows)!)));
+  if (passes() && looksBeyond) rows.push(...(await searchLarger(runner, mainRow(rows)!, entries)));
+  if (passes() && sizes === "several") rows.push(...(await searchForEvidence(runner, mainRow(rows)!, rows)));
   await runner.cancelAll();
   for (const row of rows) runner.announce(row);
   return reportedRow(runner, rows);
 }
 
-async function searchAlone(runner: RowRunner, main: RunningRow, hasOthers: boolean): Promise<EndedRow[]> {
-  return hasOthers ? searchMainSize(runner, main, new AbortController().signal) : [await main.done];
+async function searchRequired(
+  runner: RowRunner,
+  main: RunningRow,
+  run: RunInfo,
+  sizes: CheckedOptions["sizes"],
+): Promise<EndedRow[]> {
+  if (sizes === "several" && run.checks !== undefined) return searchDeclared(runner, run, main);
+  if (sizes === "several" || sizes === "main")
+    return searchMainSize(runner, main, new AbortController().signal);
+  return [await main.done];
 }
 
 /** A check that expects no verdict needs no further evidence. Walks test no progress on a library. */
@@ -55,22 +68,16 @@ function expectsPass({ asked: { expect } }: RowRunner): boolean {
 function reportedRow(runner: RowRunner, rows: readonly EndedRow[]): SearchedRow {
   const deciding = decidingRow(rows);
   const sizes = sizesOf(rows, deciding, runner.asked);
-  if (rows.length === 1 && sizes.doubts.length === 0 && runner.asked.sizes === "one") return deciding;
-  const result = judgementOf(deciding.result).isPass
-    ? passOfAll(runner, rows, deciding.result)
-    : deciding.result;
+  const isPass = judgementOf(deciding.result).isPass;
+  const isAlone = rows.length === 1 && sizes.doubts.length === 0 && runner.asked.sizes === "one";
+  if (isAlone) return deciding;
+  const result = isPass ? passOfAll(runner, rows, deciding.result) : deciding.result;
   return { ...deciding, run: { ...deciding.run, sizes }, result };
 }
 
-/** The main size has passed. That is no verdict after an interrupt, or while a required row has not begun. */
-function passOfAll(runner: RowRunner, rows: readonly EndedRow[], pass: SearchResult): SearchResult {
+/** The main size has passed. That is no verdict if time, memory or an interrupt has ended another row. */
+function passOfAll({ shortage }: RowRunner, rows: readonly EndedRow[], pass: SearchResult): SearchResult {
   const peakBytes = Math.max(...rows.filter(isSearched).map(({ result }) => result.memory.peakBytes));
   const whole = { ...pass, memory: { ...pass.memory, peakBytes } };
-  if (!runner.isInterrupted && rows.every((row) => isSearched(row) || !row.isNotBegun)) return whole;
-  const by = runner.isInterrupted ? "interrupt" : "seconds";
-  return withoutVerdict(whole, {
-    by,
-    message: "stopped while other sizes were searched; no verdict",
-    growing: "",
-  });
+  return shortage === null ? whole : withoutVerdict(whole, { ...shortage, growing: "" });
 }

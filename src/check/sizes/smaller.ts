@@ -10,14 +10,14 @@ import { decisive } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import {
   type EndedRow,
-  hasFinding,
+  hasFailed,
   isSearched,
   type PlannedRow,
-  resized,
   type SearchedRow,
   type SizedCheck,
 } from "./row.ts";
-import type { RowRunner } from "./row-runner.ts";
+import { changesOf, rowOptions } from "./row-options.ts";
+import type { RowSource } from "./row-runner.ts";
 
 const WORK = { all: 12, row: 4 };
 
@@ -37,7 +37,7 @@ export interface SmallerRequest {
 
 /** Yields ever larger sizes, and ends after a failure. Two nodes hide most bugs of quorums, so they are the last resort. */
 export async function* smallerSizes(
-  runner: RowRunner,
+  runner: RowSource,
   size: SizedCheck,
   request: SmallerRequest,
 ): AsyncGenerator<SearchedRow> {
@@ -62,7 +62,7 @@ interface Ladder {
 
 /** Returns whether it has yielded a size. */
 async function* climb(
-  runner: RowRunner,
+  runner: RowSource,
   size: SizedCheck,
   { role, actions, excludesItself, cancelling }: SmallerRequest,
   { resizings, start, ...ladder }: Ladder,
@@ -70,17 +70,18 @@ async function* climb(
   const rising = [...ladder.rising];
   let [best, values]: (Values | null)[] = [null, start];
   let hasYielded = false;
-  for (let workLeft = WORK.all; values !== null && workLeft > 0 && runner.hasTime;) {
+  for (let workLeft = WORK.all; values !== null && workLeft > 0;) {
     const isItself = Object.entries(values).every(([name, value]) => value === size.run.parameters[name]);
     if (cancelling?.aborted || (isItself && excludesItself)) break;
     const options = ordinaryOptions(size, values, resizings);
     const row = await runner.attempt({ role, options, workMax: WORK.row }, cancelling);
+    if (!isSearched(row) && !row.isRefusedBySpec) break;
     workLeft -= isSearched(row) ? row.work : 0;
-    const counts = hasFinding(row) || (sawAll(row) && runsAll(row, actions));
+    const counts = hasFailed(row) || (sawAll(row) && runsAll(row, actions));
     if (counts) yield row as SearchedRow;
     hasYielded ||= counts;
     const isTooLarge = isSearched(row) && !sawAll(row);
-    if (hasFinding(row) || (isTooLarge && best === null)) break;
+    if (hasFailed(row) || (isTooLarge && best === null)) break;
     if (isTooLarge) rising.pop();
     else best = values;
     values = raised(best!, rising);
@@ -109,11 +110,12 @@ export function ordinaryOptions(
   const faults = resizings.filter(({ role }) => role === "fault").map(({ name }) => name);
   const changed = Object.entries(values).filter(([name, value]) => value !== size.run.parameters[name]);
   const deadlock = wantsDeadlocks(size.options) ? undefined : false;
-  // The check of the size itself tests the shortcuts.
-  return {
-    ...resized(size, { ...given, deadlock }, Object.fromEntries(changed), faults),
-    keepsShortcuts: true,
-  };
+  return rowOptions(
+    size.options,
+    "support",
+    { ...given, deadlock },
+    changesOf(Object.fromEntries(changed), faults),
+  );
 }
 
 /** A method without a deadlock check owes one, unless the user has given `--no-deadlock` or `--only safety`. */

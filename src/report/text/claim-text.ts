@@ -39,7 +39,7 @@ export function claimParagraphs(
   const hasScope = !compact || result.violations.length === 0 || conclusion.claimsAbsence;
   const assumed = assumptionsInWords(run, conclusion, compact);
   const caveats = caveatsInWords(run, result, conclusion, assumed.length > 0);
-  const ofSizes = run.sizes === undefined ? [] : sizesInWords(run.sizes);
+  const ofSizes = run.sizes === undefined ? [] : sizesInWords(run.sizes, conclusion.isPass);
   return {
     checked: [...(compact ? checkedInWords(run, result) : []), ...coverageInWords(run, result, compact)],
     bounds: hasScope ? boundsInWords(run, result, compact) : [],

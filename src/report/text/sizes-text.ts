@@ -38,15 +38,22 @@ function outcomeInWords({ outcome }: SizeRow): string {
 
 function rowInWords(row: SizeRow): string {
   const { role, name, scope, because } = row;
-  const remarks = [role === "main" ? "main size" : undefined, name, METHODS[role], scope, because];
+  const remarks = [
+    role === "main" ? "main size" : undefined,
+    role === "fault" ? undefined : name,
+    METHODS[role],
+    scope,
+    because,
+  ];
   const text = remarks.filter((one) => one !== undefined).join("; ");
   return text === "" ? row.label : `${row.label} (${text})`;
 }
 
 /** Returns the sentences of the verdict on the rows. */
-export function sizesInWords({ rows }: SizeTable): string[] {
+export function sizesInWords({ rows }: SizeTable, isPass: boolean): string[] {
   const reported = rows.find(({ isReported }) => isReported)!;
   const others = rows.filter((row) => row !== reported);
+  if (reported.outcome === "holds" && !isPass) return [...largestInWords(rows), ...othersInWords(others)];
   if (reported.outcome === "holds") return [...coveredInWords(reported, others), ...othersInWords(others)];
   if (reported.outcome === "unfinished") return [...originInWords(reported), ...largestInWords(others)];
   return originInWords(reported);
@@ -55,6 +62,8 @@ export function sizesInWords({ rows }: SizeTable): string[] {
 function originInWords({ role, name, label }: SizeRow): string[] {
   if (role === "main" || role === "reduced" || role === "bug-finder") return [];
   if (role === "progress") return [`The search with ${label} has left that property undecided.`];
+  if (role === "fault")
+    return [`This result is for the main size with a fault that the spec implies: ${label}.`];
   if (role === "larger") return [`This result is for a larger size than the main one: ${label}.`];
   if (role === "smaller") return [`This result is for a smaller size than the main one: ${label}.`];
   if (role !== "declared") return [`This result is that of the ordinary search with ${label}.`];
@@ -76,22 +85,22 @@ function coveredInWords({ notChecked }: SizeRow, others: readonly SizeRow[]): st
     : [`The ordinary search has checked ${listed(covered)} with ${covering.label}.`];
 }
 
+/** Names each row that has not ended. */
 function othersInWords(others: readonly SizeRow[]): string[] {
-  const own = others.filter(({ role }) => role === "declared" || role === "larger");
+  const own = others.filter(({ role }) => role === "declared" || role === "fault" || role === "larger");
   const count = (outcome: SizeRow["outcome"]): number => own.filter((row) => row.outcome === outcome).length;
-  const [holding, unfinished, skipped] = [count("holds"), count("unfinished"), count("skipped")];
-  if (own.length === 0) return [];
-  const rest = [
-    ...(unfinished === 0
-      ? []
-      : [`${plural(unfinished, "size")} ${unfinished === 1 ? "is" : "are"} unfinished`]),
-    ...(skipped === 0 ? [] : [`${plural(skipped, "size")} ${skipped === 1 ? "was" : "were"} skipped`]),
+  const [holding, empty, skipped] = [count("holds"), count("nothing-found"), count("skipped")];
+  const counts = [
+    holding > 0 &&
+      `${plural(holding, "other size")} ${holding === 1 ? "holds too, as its row says" : "hold too, each as its row says"}`,
+    empty > 0 && `${plural(empty, "size")} ${empty === 1 ? "has" : "have"} shown no bug`,
+    skipped > 0 && `${plural(skipped, "size")} ${skipped === 1 ? "was" : "were"} skipped`,
+  ].filter((one) => one !== false);
+  const open = own.filter(({ outcome, reachedLimit }) => reachedLimit || outcome === "unfinished");
+  return [
+    ...(counts.length === 0 ? [] : [`${counts.join("; ")}.`]),
+    ...(open.length === 0 ? [] : [`Not searched to the end: ${open.map(({ label }) => label).join("; ")}.`]),
   ];
-  const first =
-    holding === 0
-      ? "No other size has a verdict"
-      : `${plural(holding, "other size")} ${holding === 1 ? "holds too, as its row says" : "hold too, each as its row says"}`;
-  return [rest.length === 0 ? `${first}.` : `${first}; ${listed(rest)}.`];
 }
 
 /** Each smaller size that holds contains the one before. */

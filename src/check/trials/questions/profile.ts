@@ -3,10 +3,13 @@
 import { mayReduce, whyNotReduced } from "../../../reduce/reduce-off.ts";
 import type { ParameterAssignment } from "../../../search/bounds/declare.ts";
 import { type Resizing, resizingsOf } from "../../../search/bounds/resizing.ts";
+import { impliedFaults } from "../../../spec/faults/implied.ts";
 import type { AskedModel } from "./question.ts";
 
 export interface Profile {
   readonly resizings: readonly Resizing[];
+  /** The faults that the spec implies and tolerates, and that are off. */
+  readonly impliedFaults: readonly string[];
   /** The check's values of the parameters that have another default in a simulation. */
   readonly searchValues: ParameterAssignment;
   /** Whether `--reduce` can check the model's safety. */
@@ -27,6 +30,7 @@ export function profileOf({ loaded, parameters: given }: AskedModel): Profile {
   const asked = { properties: { only: "safety", skipped: [] } } as const;
   return {
     resizings: resizingsOf(spec, { parameters, model }),
+    impliedFaults: impliedFaults(model).filter((name) => !spec.notTolerated.includes(name)),
     searchValues: Object.fromEntries(withOtherDefault.map((name) => [name, parameters[name]])),
     allowsReduce: whyNotReduced(model, asked) === null,
     fitsReduce: mayReduce(model, asked),

@@ -1,0 +1,92 @@
+/** Decides which doubts and goals of one row another row settles. It does so only by what it has checked, in the same protocol. */
+
+import { closes, doubtsOf, isAbsence, MAY_BE_STUCK } from "../../report/doubts.ts";
+import { failingNotes, idOfNote, type Note, noteFields } from "../../report/notes.ts";
+import { coversDeadlocks } from "./omitted.ts";
+import {
+  type EndedRow,
+  hasFailed,
+  holds,
+  isRequired,
+  isSameProtocol,
+  isSearched,
+  type SearchedRow,
+} from "./row.ts";
+import type { RowSource } from "./row-runner.ts";
+import { ordinaryOptions } from "./smaller.ts";
+
+/** The limit on the work of a size that is searched again with all properties. */
+const WORK_MAX = 20;
+
+/** Another row may reach a goal that this one has missed, so the row counts as a pass. */
+export function doubtsOfRow({ run, result }: SearchedRow): Note[] {
+  const properties = result.properties.filter(({ verdict }) => verdict !== "unreached");
+  return doubtsOf(run, result.verdict === "unreached" ? { ...result, verdict: "holds", properties } : result);
+}
+
+/** dscheck chooses these rows, and leaves out deadlocks and temporal properties. */
+function checksLess({ role, claimsNothing }: SearchedRow): boolean {
+  return role === "fault" || claimsNothing === true;
+}
+
+function witnessesFor(row: SearchedRow, rows: readonly SearchedRow[]): SearchedRow[] {
+  return rows.filter((other) => holds(other) && !checksLess(other) && isSameProtocol(row, other));
+}
+
+export function hasGoalThatNoRowReaches(row: SearchedRow, rows: readonly SearchedRow[]): boolean {
+  const isReached = (goal: string): boolean =>
+    witnessesFor(row, rows).some((other) => verdictOf(other, goal) === "reached");
+  return row.result.properties.some(({ name, verdict }) => verdict === "unreached" && !isReached(name));
+}
+
+/** One size need not be large enough for every action and property. */
+export function isSettled(doubt: Note, row: SearchedRow, rows: readonly SearchedRow[]): boolean {
+  if (idOfNote(doubt) === idOfNote(MAY_BE_STUCK)) return coversDeadlocks(rows);
+  return witnessesFor(row, rows).some((other) => settles(other, doubt, row));
+}
+
+function settles(other: SearchedRow, doubt: Note, row: SearchedRow): boolean {
+  const lacksIt = (): boolean => !doubtsOfRow(other).some((one) => idOfNote(one) === idOfNote(doubt));
+  const hasLookedAlike = (): boolean =>
+    row.result.properties.every(({ name }) => !hasChecked(row, name) || hasChecked(other, name));
+  if (doubt.kind === "unused" || doubt.kind === "unwritten")
+    return isRequired(other) && hasLookedAlike() && lacksIt();
+  if (doubt.kind === "never-final") return isRequired(other) && other.run.deadlockChecked && lacksIt();
+  // Its remedy is a check with a number.
+  if (doubt.kind === "any")
+    return isRequired(other) && Number.isFinite(other.run.parameters[doubt.name]) && lacksIt();
+  if (doubt.kind === "not-checked") return isRequired(other) && closes(other, doubt);
+  return isAbsence(doubt) && closes(other, doubt);
+}
+
+function verdictOf({ result }: SearchedRow, property: string): string {
+  return result.properties.find(({ name }) => name === property)?.verdict ?? "not-checked";
+}
+
+function hasChecked(row: SearchedRow, property: string): boolean {
+  return verdictOf(row, property) !== "not-checked";
+}
+
+/**
+ * An action may run only with a fault or a higher bound. The deadlocks and temporal properties of the main size then say nothing
+ * about it. So the first size in which it runs is searched again, with everything that the command checks.
+ */
+export async function searchForEvidence(
+  runner: RowSource,
+  main: SearchedRow,
+  ended: readonly EndedRow[],
+): Promise<EndedRow[]> {
+  const rows = ended.filter(isSearched);
+  const doubts = failingNotes(noteFields(doubtsOfRow(main), { isStrict: true, allowed: [] })).filter(
+    isAbsence,
+  );
+  const added: EndedRow[] = [];
+  for (const row of rows.filter((one) => checksLess(one) && holds(one) && isSameProtocol(main, one))) {
+    const known = [...rows, ...added.filter(isSearched)];
+    if (!doubts.some((doubt) => closes(row, doubt) && !isSettled(doubt, main, known))) continue;
+    const options = ordinaryOptions({ ...row, options: { ...runner.asked, parameters: row.options.parameters } }, {}, []);
+    added.push(await runner.attempt({ role: "omitted", options, workMax: WORK_MAX }));
+    if (added.some(hasFailed)) break;
+  }
+  return added;
+}
