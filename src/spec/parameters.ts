@@ -73,13 +73,15 @@ interface FaultOptions extends Omit<IntegerOptions, "default" | "allowsAny"> {
   readonly default: FaultAmount;
 }
 
+const DEFAULT_MAX = { integer: 1_000_000, fault: 100 };
+
 /**
  * Declares an integer parameter in [min, max]. By default `min` is 0 and `max` is 1,000,000.
  * @example
  * const parameters = { nodes: integer({ default: 3, min: 1, max: 7, meaning: "servers" }) };
  */
 export function integer(options: IntegerOptions): IntegerParameter {
-  return { type: "integer", min: 0, max: 1_000_000, fault: false, ...options };
+  return { type: "integer", min: 0, max: DEFAULT_MAX.integer, fault: false, ...options };
 }
 
 /**
@@ -87,9 +89,14 @@ export function integer(options: IntegerOptions): IntegerParameter {
  * or "any", which the spec gets as Infinity.
  */
 export function faultBudget(options: FaultOptions): IntegerParameter {
-  const declared = { min: 0, max: 100, ...options };
+  const declared = { min: 0, max: DEFAULT_MAX.fault, ...options };
   const allowsAny = options?.max === undefined;
   return { type: "integer", ...declared, default: asLimit(declared.default), fault: true, allowsAny };
+}
+
+/** Whether the spec narrows the range itself. It compares values, because a variant may copy a whole parameter. */
+export function writtenRange({ min, max, fault }: IntegerParameter): { hasMin: boolean; hasMax: boolean } {
+  return { hasMin: min !== 0, hasMax: max !== DEFAULT_MAX[fault ? "fault" : "integer"] };
 }
 
 /** Declares a parameter that is true or false. */

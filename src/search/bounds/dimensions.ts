@@ -37,10 +37,10 @@ export function dimensionsOf(space: ModelSpace): Dimension[] {
   return dimensions;
 }
 
-function roleOf({ spec, sizing, faults }: ModelSpace, name: string): Dimension["role"] {
-  if (sizing.includes(name)) return "size";
-  if (faults.includes(name)) return "fault";
-  return countsRounds(spec, name) ? "rounds" : "budget";
+function roleOf(space: ModelSpace, name: string): Dimension["role"] {
+  if (space.sizing.includes(name)) return "size";
+  if (space.faults.includes(name)) return "fault";
+  return countsRounds(space, name, space.limitsChangedBy(name)) ? "rounds" : "budget";
 }
 
 /** Returns null for a parameter that is "any", or that cannot be lowered. */

@@ -1,7 +1,7 @@
-/** Lists the parameters by which the plain command makes a model larger or smaller, and the faults that it switches on. */
+/** Lists the parameters by which the plain command makes a model larger or smaller. */
 import type { Spec } from "../../spec/define-spec.ts";
 import { isStandardFault, STANDARD_FAULTS } from "../../spec/faults/index.ts";
-import { declaresPersistence } from "../../spec/faults/restart.ts";
+import { type IntegerParameter, writtenRange } from "../../spec/parameters.ts";
 import { computesWith, hasWord } from "../../spec/source-facts.ts";
 import { declaredWith, type ParameterAssignment, type SizedModel, startableWith } from "./declare.ts";
 import { countsRounds, grownBy, limitsOf, lowValues, mayBeQuorum } from "./sizes.ts";
@@ -18,7 +18,7 @@ export interface Resizing {
   readonly step: number | null;
   /** The lowest value for a smaller model. The spec accepts the lowest values of all parameters together. */
   readonly lowest: number;
-  /** The value if even the lowest values are too large: no fault, and two nodes if nothing else depends on their number. */
+  /** The value if even the lowest values are too large: two nodes if nothing else depends on their number. */
   readonly least: number;
   /** `value`, or a small number in place of "any" if the spec accepts that. */
   readonly usual: number;
@@ -34,9 +34,6 @@ const LOWEST = { bound: 1, rounds: 2, fault: 1, cluster: 3, ids: 1 };
 
 const FEWEST_NODES = 2;
 
-/** No protocol is safe with any number of such faults. */
-const BYZANTINE = /byzantine|traitor|malicious|faulty|equivocat/i;
-
 interface Classified extends Pick<Resizing, "name" | "value" | "limits"> {
   /** Null for any other integer. dscheck cannot know what it means, and leaves it alone. */
   readonly role: Resizing["role"] | null;
@@ -47,26 +44,32 @@ interface Classified extends Pick<Resizing, "name" | "value" | "limits"> {
 
 /** Returns the bounds, then the faults, then the numbers of ids. */
 export function resizingsOf(spec: Spec, given: SizedModel): Resizing[] {
-  const names = [...new Set([...Object.keys(given.parameters), ...impliedFaults(given)])];
-  const integers = names.filter((name) => spec.parameterNamed(name)?.type === "integer");
+  const integers = Object.keys(given.parameters).filter(
+    (name) => spec.parameterNamed(name)?.type === "integer",
+  );
   const first = integers.map((name) => classified(spec, given, name));
   const others = first.filter(({ role, value }) => role === null && value !== 0).map(({ name }) => name);
   const quorums = others.filter((name) => mayBeQuorum({ spec, given }, name));
   const [tiedTo] = quorums;
   const all = withCluster(first, given, Math.min(...quorums.map((name) => Number(given.parameters[name]))));
   const needNodes = [...others, ...all.filter(isLastingFault).map(({ name }) => name)];
-  const isFree = others.length === 0 && !hasWord("byzantineQuorum()");
+  const isFree = needNodes.length === 0 && !hasWord("byzantineQuorum()");
   const resizings: Resizing[] = [];
   let smallest = given.parameters;
   for (const role of ["bound", "fault", "ids", "cluster"] as const)
     for (const { name, value, limits } of all.filter((one) => one.role === role)) {
       const usual = Number.isFinite(value) ? value : standInForAny(spec, given, name, role);
-      const floor =
-        role === "cluster" ? clusterFloor(spec, given, name, needNodes) : floorOf(spec, name, role);
+      const declared = spec.parameterNamed(name) as IntegerParameter;
+      const kind = role === "bound" && countsRounds({ spec, given }, name, limits) ? "rounds" : role;
+      const useful = role === "cluster" ? clusterFloor(spec, given, name, needNodes) : LOWEST[kind];
+      // Fewer ids are another system, in which a constant quorum may be out of reach.
+      const allowed =
+        role === "bound" || role === "fault" || writtenRange(declared).hasMin ? 0 : declared.default;
+      const floor = Math.max(useful, allowed);
       const lowest = lowestAccepted(spec, smallest, name, [floor, usual]);
       if (name in smallest && lowest < value) smallest = { ...smallest, [name]: lowest };
       const step = stepOf(spec, given, { name, role, value });
-      const fewest = role === "fault" ? 0 : role === "cluster" && isFree ? FEWEST_NODES : lowest;
+      const fewest = role === "cluster" && isFree ? Math.max(FEWEST_NODES, allowed) : lowest;
       const least = fewest < lowest && accepts(spec, smallest, name, fewest) ? fewest : lowest;
       resizings.push({
         name,
@@ -86,14 +89,6 @@ export function resizingsOf(spec: Spec, given: SizedModel): Resizing[] {
 /** Whether a fault is on, and may take a node or its data away for good. Nothing is known about a spec's own fault. */
 function isLastingFault({ name, role, value }: Classified): boolean {
   return role === "fault" && value > 0 && !(isStandardFault(name) && STANDARD_FAULTS[name].isPassing);
-}
-
-/** Returns the faults for which the spec has code, and which it therefore means to tolerate. */
-function impliedFaults({ model }: SizedModel): string[] {
-  return [
-    ...(model.variables.some(declaresPersistence) ? ["restart"] : []),
-    ...(hasWord("isDown") ? ["crash"] : []),
-  ];
 }
 
 function classified(spec: Spec, given: SizedModel, name: string): Classified {
@@ -144,19 +139,12 @@ function stepOf(
   { name, role, value }: Pick<Resizing, "name" | "role" | "value">,
 ): number | null {
   if (!Number.isFinite(value) || spec.notTolerated.includes(name)) return null;
-  if (role === "fault" && value === 0 && !(isStandardFault(name) && impliedFaults(given).includes(name)))
-    return null;
+  // A bound only cuts the search. More faults or ids are another system, for which the protocol may not be meant.
+  if (role !== "bound" && !writtenRange(spec.parameterNamed(name) as IntegerParameter).hasMax) return null;
+  if (role === "fault" && value === 0) return null;
   // The amount of such a fault is an assumption of the protocol, like the f of 3f + 1.
-  if (role === "fault" && !isStandardFault(name)) {
-    const isAssumed =
-      hasWord(computesWith(name)) || BYZANTINE.test(`${name} ${spec.parameters[name].meaning}`);
-    if (isAssumed) return null;
-  }
+  if (role === "fault" && !isStandardFault(name) && hasWord(computesWith(name))) return null;
   return STEPS[role].find((step) => accepts(spec, given.parameters, name, value + step)) ?? null;
-}
-
-function floorOf(spec: Spec, name: string, role: Resizing["role"]): number {
-  return LOWEST[role === "bound" && countsRounds(spec, name) ? "rounds" : role];
 }
 
 /**

@@ -2,7 +2,6 @@
 
 import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { mentionsRounds } from "../../spec/unlimited/parameters.ts";
 import { declaredWith, type SizedModel } from "./declare.ts";
 
 /** A spec may refuse the next values, for example all but those of the form 3f + 1. */
@@ -95,7 +94,10 @@ export function* lowValues(spec: Spec, name: string, floor: number, end: number)
   for (let value = first; value < Math.min(end, first + TRIED_VALUES_MAX); value++) yield value;
 }
 
-export function countsRounds(spec: Spec, name: string): boolean {
+/** Whether a parameter may limit the rounds: it may be "any", or one of the `limits` that it sets is no budget. */
+export function countsRounds({ spec, given }: GivenModel, name: string, limits: readonly string[]): boolean {
   const declared = spec.parameters[name];
-  return declared?.type === "integer" && mentionsRounds(name, declared);
+  const isBound = (limit: string): boolean =>
+    !given.model.variables.some((one) => one.role === "budget" && one.name === limit);
+  return declared?.type === "integer" && (declared.allowsAny ?? limits.some(isBound));
 }
