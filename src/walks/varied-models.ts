@@ -2,7 +2,7 @@
 
 import { firstByKey } from "../base/maps.ts";
 import type { SizedModel } from "../search/bounds/declare.ts";
-import { grownBy, limitsOf, mayBeQuorum, possibleSizes } from "../search/bounds/sizes.ts";
+import { limitsOf } from "../search/bounds/sizes.ts";
 import { ModelSpace, type VariedChoice } from "../search/bounds/space.ts";
 import type { Spec } from "../spec/define-spec.ts";
 import type { PropertySelection } from "../spec/selection.ts";
@@ -71,7 +71,7 @@ export class VariedModels extends ModelSpace {
       values.flatMap((other) => (other === value ? [] : (this.with(this.given, name, other) ?? [])));
     if (name === "nodes") return accepted(NODE_COUNTS);
     // The usual counts do not suit a parameter such as the f of 3f + 1 nodes.
-    const [steep] = grownBy(this, name).filter(({ rate }) => rate > 1);
+    const steep = this.classified.find((one) => one.name === name)?.sets.find(({ rate }) => rate > 1);
     const isCount = steep === undefined || value >= NODE_COUNTS[0];
     const values = isCount
       ? NODE_COUNTS
@@ -119,15 +119,13 @@ export class VariedModels extends ModelSpace {
     return Object.fromEntries(this.sizing.map((name) => [name, Number(this.given.parameters[name])]));
   }
 
-  /** The integer parameters that are on, but set neither a varied size nor a varied limit. */
-  get unvaried(): string[] {
-    const varied = [...this.sizing, ...this.limiting];
-    return possibleSizes(this).filter((name) => !varied.includes(name));
-  }
-
   /** Whether a size is varied, while a parameter that could be the size of a quorum stays fixed. */
   mayBreakQuorum(): boolean {
-    return this.sizing.length > 0 && this.unvaried.some((name) => mayBeQuorum(this, name));
+    const varied = [...this.sizing, ...this.limiting];
+    return (
+      this.sizing.length > 0 &&
+      this.classified.some(({ name, mayBeQuorum }) => mayBeQuorum && !varied.includes(name))
+    );
   }
 
   /** Whether the spec accepts another number of nodes. Unlike `generous`, this stops at the first such model. */

@@ -13,12 +13,13 @@ import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
 import { givenParameters } from "../../check/options/options-for-spec.ts";
 import { keysText } from "../../check/options/repeat-keys.ts";
+import { type Profile, profileOf } from "../../check/trials/questions/profile.ts";
 import { dismissSpecError } from "../../engine/evaluation/evaluate-spec.ts";
 import { offForObserved } from "../../engine/ignore/ignore-off.ts";
 import { Stepper } from "../../engine/step/stepper.ts";
 import type { FirstDifference, TraceStep, Violation } from "../../engine/step/trace.ts";
 import { traceStep } from "../../engine/step/trace-step.ts";
-import { suitsReduce, whyNotReduced } from "../../reduce/reduce-off.ts";
+import { suitsReduce } from "../../reduce/reduce-off.ts";
 import { readPrinted } from "../../sanitizer/printed.ts";
 import { FOR_MESSAGES, followPlanHere } from "../../search/attempt/in-thread.ts";
 import type { ParameterAssignment } from "../../search/bounds/declare.ts";
@@ -135,19 +136,15 @@ export function growable(asked: readonly string[]): Growable {
   return growableOf(version.loaded!.spec, { parameters: version.values!, model: version.model! }, asked);
 }
 
-/**
- * Says whether the spec accepts these parameters, and if so, which search suits the model. A "reducible" model allows
- * `--reduce`, but may gain nothing. An "unlimited" one has any number of rounds.
- */
+/** Says whether the spec accepts these parameters, and if so, which search suits the model. An "unlimited" one has any number of rounds. */
 export function fit(
   given: GivenParameters,
   properties: PropertySelection,
-): "refused" | "ordinary" | "reducible" | "reduced" | "unlimited" {
+): "refused" | "ordinary" | "reduced" | "unlimited" {
   const sized = sizedModelOf(given);
   if (sized === null || !canStart(sized)) return "refused";
   if (unlimitedRoundsOf(sized.model) !== null) return "unlimited";
-  if (suitsReduce(sized.model, { properties })) return "reduced";
-  return whyNotReduced(sized.model, { properties }) === null ? "reducible" : "ordinary";
+  return suitsReduce(sized.model, { properties }) ? "reduced" : "ordinary";
 }
 
 /**
@@ -198,15 +195,12 @@ export async function differingStep(
   return firstDifference(sizedModelOf(given)!.model, trace);
 }
 
-/** Returns the values that a search gives to the parameters which have another default in a simulation. */
-export function valuesOfSearch(given: GivenParameters): ParameterAssignment {
-  const { spec, resolve } = version.loaded!;
-  const values = resolve(givenParameters(spec, { parameters: given, caller: "command" }));
-  return Object.fromEntries(
-    Object.entries(spec.parameters).flatMap(([name, one]) =>
-      one.type === "integer" && one.simulate !== undefined ? [[name, values[name]]] : [],
-    ),
-  );
+export function profile(given: GivenParameters): Profile {
+  return profileOf({
+    loaded: version.loaded!,
+    parameters: sizedModelOf(given)!.parameters,
+    properties: null,
+  });
 }
 
 /** Returns the key of `--repeat` for the steps of another model's failure; null if they do not fail with these parameters. */

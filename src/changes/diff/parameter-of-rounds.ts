@@ -10,10 +10,11 @@ import type { RoundsObstacle } from "../../reduce/rounds/infer/remedies.ts";
 import { hasUnfitStructure } from "../../reduce/rounds/infer/structure.ts";
 import { isOnlyLimit, type SpecCode } from "../../sanitizer/limits/only-limit.ts";
 import type { ParameterAssignment } from "../../search/bounds/declare.ts";
+import { limitsOnRounds } from "../../search/bounds/roles.ts";
 import { ANY } from "../../spec/faults/amounts.ts";
 import { TESTED_ROUNDS } from "../../spec/rounds.ts";
 import type { PropertySelection } from "../../spec/selection.ts";
-import { mentionsRounds, plainIntegers } from "../../spec/unlimited/parameters.ts";
+import { plainIntegers } from "../../spec/unlimited/parameters.ts";
 
 interface BoundedModel {
   readonly parameters: ParameterAssignment;
@@ -27,14 +28,14 @@ export function parameterOfRoundsIn(
   code: SpecCode,
 ): string | null {
   const values = loaded.resolve(request.parameters);
-  // A walk for a wrong parameter takes seconds.
-  const likely = plainIntegers(loaded.spec.parameters).filter(
-    ([name, one]) => (one.allowsAny ?? mentionsRounds(name, one)) && areTested(Number(values[name])),
-  );
-  const candidates = likely.filter(([name]) => isOnlyLimit(name, code));
+  // A walk for a wrong parameter takes seconds, so the likely ones come first.
+  const likely = limitsOnRounds(loaded.spec, values) ?? [];
+  const candidates = [
+    ...new Set([...likely, ...plainIntegers(loaded.spec.parameters).map(([name]) => name)]),
+  ].filter((name) => areTested(Number(values[name])) && isOnlyLimit(name, code));
   const suits = (name: string): boolean =>
     orElse(() => obstaclesToAny(loaded, name, request), null)?.length === 0;
-  return candidates.map(([name]) => name).find(suits) ?? null;
+  return candidates.find(suits) ?? null;
 }
 
 /** A higher bound includes rounds about which "any" only makes an assumption. A spec may treat a bound of 0 specially. */

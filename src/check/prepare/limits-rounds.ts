@@ -6,10 +6,11 @@ import { guessClock } from "../../reduce/rounds/infer/clock-guess.ts";
 import { usesOfCells } from "../../reduce/rounds/infer/obstacles.ts";
 import { unnoticed } from "../../reduce/rounds/infer/sample-walk.ts";
 import { hasUnfitStructure } from "../../reduce/rounds/infer/structure.ts";
+import { limitsOnRounds } from "../../search/bounds/roles.ts";
 import { needsNumber } from "../../spec/faults/amounts.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
-import { mentionsRounds, undeclaredAny } from "../../spec/unlimited/parameters.ts";
+import { undeclaredAny } from "../../spec/unlimited/parameters.ts";
 import type { LoadedFile } from "../load/load-spec.ts";
 
 const BECAUSE =
@@ -25,8 +26,10 @@ export function expectLimitsRounds(
   isReduced: boolean,
 ): void {
   const all = undeclaredAny(loaded.spec.parameters, loaded.spec.withLimits(parameters));
-  const areLikelyLimits = all.every(([name, one]) => mentionsRounds(name, one));
-  if (isReduced && areLikelyLimits && cannotPass(loaded.instantiate(parameters))) return;
+  if (isReduced && cannotPass(loaded.instantiate(parameters))) {
+    const likely = limitsOnRounds(loaded.spec, parameters) ?? [];
+    if (all.every(([name]) => likely.includes(name))) return;
+  }
   const grows = (changes: object): boolean | null =>
     hasEndlessRounds(loaded.instantiate({ ...parameters, ...changes }));
   const isNeedless = ([name, { min }]: (typeof all)[number]): boolean =>

@@ -6,11 +6,13 @@ import type { RunInfo } from "../../report/run-info.ts";
 import { type OtherUse, otherUsesOf } from "../../sanitizer/limits/only-limit.ts";
 import { afterEdits } from "../../sanitizer/lint/edits.ts";
 import { readPrinted } from "../../sanitizer/printed.ts";
+import type { ParameterAssignment } from "../../search/bounds/declare.ts";
+import { limitsOnRounds } from "../../search/bounds/roles.ts";
+import type { Spec } from "../../spec/define-spec.ts";
 import { needsNumber } from "../../spec/faults/amounts.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { Note } from "../../spec/notes.ts";
-import type { IntegerParameter } from "../../spec/parameters.ts";
-import { mentionsRounds } from "../../spec/unlimited/parameters.ts";
+import { unlimitedIntegers } from "../../spec/unlimited/parameters.ts";
 import type { BundleFile } from "../load/bundle.ts";
 import { codeOf } from "../load/spec-code.ts";
 
@@ -19,18 +21,15 @@ export interface ParameterUse extends OtherUse {
 }
 
 /** Returns the uses of the parameters that are "any". Throws if one of them leaves no check to run. */
-export function otherUsesIn(
-  bundle: BundleFile,
-  unlimited: readonly [string, IntegerParameter][],
-): ParameterUse[] {
+export function otherUsesIn(bundle: BundleFile, spec: Spec, values: ParameterAssignment): ParameterUse[] {
   const code = codeOf(bundle);
-  return unlimited.flatMap(([parameter, declared]) => {
+  return unlimitedIntegers(spec.parameters, spec.withLimits(values)).flatMap(([parameter]) => {
     const uses = otherUsesOf(parameter, code);
     const ofProperties = uses.filter((use) => use.propertyLines.length > 0 && !use.isDeliberate);
     const refusal = (reason: string) => wrongOption(needsNumber(parameter, reason).message);
     if (ofProperties.some(({ isCounted }) => isCounted)) throw refusal("a property counts up to it");
-    if (ofProperties.length > 0 && !declared.allowsAny && !mentionsRounds(parameter, declared))
-      throw refusal("a property uses it, so it does not only limit the rounds");
+    if (ofProperties.length > 0 && limitsOnRounds(spec, values)?.includes(parameter) === false)
+      throw refusal("a property uses it, and it sets no m.bound or m.limit");
     return uses.map((use) => ({ ...use, parameter }));
   });
 }

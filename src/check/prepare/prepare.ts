@@ -60,13 +60,10 @@ async function checkOnlyLimits(
   bundle: BundleFile,
   options: CheckedOptions,
 ): Promise<(run: RunInfo, model: Model) => RunInfo> {
-  const unlimited = unlimitedIntegers(
-    spec.parameters,
-    spec.withLimits(resolve(givenParameters(spec, options))),
-  );
-  if (unlimited.length === 0) return (run) => run;
+  const values = resolve(givenParameters(spec, options));
+  if (unlimitedIntegers(spec.parameters, spec.withLimits(values)).length === 0) return (run) => run;
   const { otherUsesIn, withOtherUses } = await import("./only-limits.ts");
-  const uses = otherUsesIn(bundle, unlimited);
+  const uses = otherUsesIn(bundle, spec, values);
   return (run, model) =>
     withOtherUses(run, uses, selectedAmong(model.properties, options.search.properties), bundle);
 }

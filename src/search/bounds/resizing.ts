@@ -1,15 +1,14 @@
 /** Lists the parameters by which the plain command makes a model larger or smaller. */
 import type { Spec } from "../../spec/define-spec.ts";
 import { isStandardFault, STANDARD_FAULTS } from "../../spec/faults/index.ts";
-import { type IntegerParameter, writtenRange } from "../../spec/parameters.ts";
+import { writtenRange } from "../../spec/parameters.ts";
 import { computesWith, hasWord } from "../../spec/source-facts.ts";
-import { declaredWith, type ParameterAssignment, type SizedModel, startableWith } from "./declare.ts";
-import { countsRounds, grownBy, limitsOf, lowValues, mayBeQuorum } from "./sizes.ts";
+import { type ParameterAssignment, type SizedModel, startableWith } from "./declare.ts";
+import { type Classified, classify, type Role } from "./roles.ts";
 
 export interface Resizing {
   readonly name: string;
-  /** "cluster" is a number of nodes, and "ids" that of any other ids, such as clients. "bound" includes budgets. */
-  readonly role: "bound" | "fault" | "cluster" | "ids";
+  readonly role: Exclude<Role, "unknown">;
   /** Infinity for "any". */
   readonly value: number;
   /** The bounds and budgets whose limits it sets. */
@@ -34,49 +33,37 @@ const LOWEST = { bound: 1, rounds: 2, fault: 1, cluster: 3, ids: 1 };
 
 const FEWEST_NODES = 2;
 
-interface Classified extends Pick<Resizing, "name" | "value" | "limits"> {
-  /** Null for any other integer. dscheck cannot know what it means, and leaves it alone. */
-  readonly role: Resizing["role"] | null;
-  /** The sets that grow with it, and the size of the largest. */
-  readonly sets: readonly string[];
-  readonly idCount: number;
-}
+/** A spec may refuse a range of low values, but a budget of millions is not tried value by value. */
+const TRIED_VALUES_MAX = 8;
 
-/** Returns the bounds, then the faults, then the numbers of ids. */
+/** Returns the bounds, then the faults, then the numbers of ids. It omits any integer with an unknown role. */
 export function resizingsOf(spec: Spec, given: SizedModel): Resizing[] {
-  const integers = Object.keys(given.parameters).filter(
-    (name) => spec.parameterNamed(name)?.type === "integer",
-  );
-  const first = integers.map((name) => classified(spec, given, name));
-  const others = first.filter(({ role, value }) => role === null && value !== 0).map(({ name }) => name);
-  const quorums = others.filter((name) => mayBeQuorum({ spec, given }, name));
-  const [tiedTo] = quorums;
-  const all = withCluster(first, given, Math.min(...quorums.map((name) => Number(given.parameters[name]))));
-  const needNodes = [...others, ...all.filter(isLastingFault).map(({ name }) => name)];
+  const all = classify({ spec, given });
+  const others = all.filter(({ role, value }) => role === "unknown" && value !== 0);
+  const tiedTo = others.find(({ mayBeQuorum }) => mayBeQuorum)?.name;
+  const needNodes = [...others, ...all.filter(isLastingFault)];
   const isFree = needNodes.length === 0 && !hasWord("byzantineQuorum()");
   const resizings: Resizing[] = [];
   let smallest = given.parameters;
   for (const role of ["bound", "fault", "ids", "cluster"] as const)
-    for (const { name, value, limits } of all.filter((one) => one.role === role)) {
-      const usual = Number.isFinite(value) ? value : standInForAny(spec, given, name, role);
-      const declared = spec.parameterNamed(name) as IntegerParameter;
-      const kind = role === "bound" && countsRounds({ spec, given }, name, limits) ? "rounds" : role;
-      const useful = role === "cluster" ? clusterFloor(spec, given, name, needNodes) : LOWEST[kind];
-      // Fewer ids are another system, in which a constant quorum may be out of reach.
-      const allowed =
-        role === "bound" || role === "fault" || writtenRange(declared).hasMin ? 0 : declared.default;
-      const floor = Math.max(useful, allowed);
-      const lowest = lowestAccepted(spec, smallest, name, [floor, usual]);
-      if (name in smallest && lowest < value) smallest = { ...smallest, [name]: lowest };
-      const step = stepOf(spec, given, { name, role, value });
-      const fewest = role === "cluster" && isFree ? Math.max(FEWEST_NODES, allowed) : lowest;
-      const least = fewest < lowest && accepts(spec, smallest, name, fewest) ? fewest : lowest;
+    for (const one of all.filter((other) => other.role === role)) {
+      const { name, value, limits } = one;
+      const usual = Number.isFinite(value) ? value : standInForAny(spec, given, one);
+      const useful = LOWEST[role === "bound" && one.countsRounds ? "rounds" : role];
+      const fitting = role === "cluster" && !isFree ? fittingCluster(one, needNodes) : 0;
+      const lowest = lowestAccepted(spec, smallest, name, [Math.max(useful, fitting, floorOf(one)), usual]);
+      if (lowest < value) smallest = { ...smallest, [name]: lowest };
+      const fewest = role === "cluster" && isFree ? Math.max(FEWEST_NODES, floorOf(one)) : lowest;
+      const least = lowestAccepted(spec, smallest, name, [fewest, lowest]);
+      const step = mayRise(spec, one)
+        ? STEPS[role].find((by) => accepts(spec, given.parameters, name, value + by))
+        : null;
       resizings.push({
         name,
         role,
         value,
         limits,
-        step,
+        step: step ?? null,
         lowest,
         least,
         usual,
@@ -91,82 +78,35 @@ function isLastingFault({ name, role, value }: Classified): boolean {
   return role === "fault" && value > 0 && !(isStandardFault(name) && STANDARD_FAULTS[name].isPassing);
 }
 
-function classified(spec: Spec, given: SizedModel, name: string): Classified {
-  const value = Number(spec.withLimits(given.parameters)[name] ?? 0);
-  const declared = spec.parameterNamed(name);
-  const plain = { name, value, limits: [], sets: [], idCount: 0 };
-  if (declared?.type === "integer" && declared.fault) return { ...plain, role: "fault" };
-  if (!Number.isFinite(value)) return { ...plain, role: "bound" };
-  const grown = grownBy({ spec, given }, name);
-  const idCount = Math.max(0, ...grown.map(({ size }) => size));
-  if (name === "nodes" || (grown.length > 0 && given.model.idSets.length > 0))
-    return { ...plain, role: "ids", sets: grown.map(({ set }) => set), idCount };
-  const other = [1, -1].reduce<SizedModel | null>(
-    (found, change) => found ?? declaredWith(spec, { ...given.parameters, [name]: value + change }),
-    null,
-  );
-  const limits = other === null ? [] : changedLimits(given, other);
-  const faults = [given, other].flatMap((one) => one?.model.variables.filter(({ fault }) => fault) ?? []);
-  if (faults.some((one) => limits.includes(one.name))) return { ...plain, role: "fault" };
-  return { ...plain, limits, idCount, role: limits.length > 0 ? "bound" : grown.length > 0 ? "ids" : null };
+/** A bound only cuts the search. More faults or ids are another system, for which the protocol may not be meant. */
+function mayRise(spec: Spec, { name, declared, role, value }: Classified): boolean {
+  if (!Number.isFinite(value) || spec.notTolerated.includes(name)) return false;
+  if (role === "bound") return true;
+  if (!writtenRange(declared).hasMax) return false;
+  // A spec's own fault with whose amount it computes is an assumption, like the f of 3f + 1.
+  return role !== "fault" || (value > 0 && (isStandardFault(name) || !hasWord(computesWith(name))));
 }
 
-function changedLimits(given: SizedModel, other: SizedModel): string[] {
-  const [before, after] = [limitsOf(given.model), limitsOf(other.model)];
-  return [...new Set([...before.keys(), ...after.keys()])].filter(
-    (one) => before.get(one) !== after.get(one),
-  );
-}
-
-/** One member does for a set of clients. It does not for the largest set, for one whose members may fail, or for one that may form a `quorum`. */
-function withCluster(all: readonly Classified[], { model }: SizedModel, quorum: number): Classified[] {
-  const largest = Math.max(...model.idSets.map(({ size }) => size), ...all.map(({ idCount }) => idCount));
-  const hasNodes = all.some(({ name }) => name === "nodes");
-  const hasOwnFaults = model.actions.some(
-    ({ fault, isStandardFault, transport }) => fault !== null && !isStandardFault && transport === null,
-  );
-  const isCluster = ({ name, idCount, sets }: Classified): boolean =>
-    name === "nodes" ||
-    idCount >= quorum ||
-    (!hasNodes && (idCount === largest || hasOwnFaults)) ||
-    model.appliedFaults.some(({ nodes }) => sets.some((set) => set === nodes));
-  return all.map((one) => (one.role === "ids" && isCluster(one) ? { ...one, role: "cluster" } : one));
-}
-
-function stepOf(
-  spec: Spec,
-  given: SizedModel,
-  { name, role, value }: Pick<Resizing, "name" | "role" | "value">,
-): number | null {
-  if (!Number.isFinite(value) || spec.notTolerated.includes(name)) return null;
-  // A bound only cuts the search. More faults or ids are another system, for which the protocol may not be meant.
-  if (role !== "bound" && !writtenRange(spec.parameterNamed(name) as IntegerParameter).hasMax) return null;
-  if (role === "fault" && value === 0) return null;
-  // The amount of such a fault is an assumption of the protocol, like the f of 3f + 1.
-  if (role === "fault" && !isStandardFault(name) && hasWord(computesWith(name))) return null;
-  return STEPS[role].find((step) => accepts(spec, given.parameters, name, value + step)) ?? null;
+/** Returns the lowest value that the spec allows. With fewer ids than the default, a constant quorum may be out of reach. */
+function floorOf({ declared, role }: Classified): number {
+  const countsIds = role === "cluster" || role === "ids";
+  return countsIds && !writtenRange(declared).hasMin ? declared.default : declared.min;
 }
 
 /**
  * `needNodes` has the parameters with which a correct protocol may fail in a small cluster: lasting faults, and integers that
  * may count traitors or the members of a quorum. Only the spec's defaults are known to fit together.
  */
-function clusterFloor(spec: Spec, given: SizedModel, name: string, needNodes: readonly string[]): number {
-  if (needNodes.length === 0 && !hasWord("byzantineQuorum()")) return LOWEST.cluster;
-  const areUsual = needNodes.every(
-    (other) => given.parameters[other] === spec.parameterNamed(other)!.default,
-  );
-  return Math.max(LOWEST.cluster, Number(areUsual ? spec.parameters[name].default : given.parameters[name]));
+function fittingCluster({ declared, value }: Classified, needNodes: readonly Classified[]): number {
+  return needNodes.every((other) => other.value === other.declared.default) ? declared.default : value;
 }
 
 /** Returns Infinity if the spec insists on "any". */
-function standInForAny(spec: Spec, given: SizedModel, name: string, role: Resizing["role"]): number {
-  const usual = Number(spec.withLimits({ [name]: spec.parameterNamed(name)!.default })[name]);
-  const standIn = Math.max(
-    role === "fault" ? LOWEST.fault : LOWEST.rounds,
-    Number.isFinite(usual) ? usual : 0,
-  );
-  return role !== "fault" || accepts(spec, given.parameters, name, standIn) ? standIn : Infinity;
+function standInForAny(spec: Spec, given: SizedModel, { name, declared, role }: Classified): number {
+  const usual = Number.isFinite(declared.default) ? declared.default : 0;
+  if (role !== "fault") return Math.max(LOWEST.rounds, usual);
+  const amount = Math.max(LOWEST.fault, usual);
+  return accepts(spec, given.parameters, name, amount) ? amount : Infinity;
 }
 
 function accepts(spec: Spec, values: ParameterAssignment, name: string, value: number): boolean {
@@ -179,7 +119,7 @@ function lowestAccepted(
   name: string,
   [floor, highest]: readonly [number, number],
 ): number {
-  for (const value of lowValues(spec, name, floor, highest))
+  for (let value = floor; value < Math.min(highest, floor + TRIED_VALUES_MAX); value++)
     if (accepts(spec, values, name, value)) return value;
   return highest;
 }

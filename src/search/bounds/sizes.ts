@@ -1,24 +1,20 @@
-/** Finds the parameters that set the sizes of a model, by declaring it with other values. No name matters here. */
+/** The sizes and limits of a model, and the models with nearby values of a parameter. */
 
 import type { Spec } from "../../spec/define-spec.ts";
+import { asLimit } from "../../spec/faults/amounts.ts";
 import type { Model } from "../../spec/model/model.ts";
+import type { IntegerParameter } from "../../spec/parameters.ts";
 import { declaredWith, type SizedModel } from "./declare.ts";
 
 /** A spec may refuse the next values, for example all but those of the form 3f + 1. */
 export const PROBED_CHANGES = [1, -1, 2, -2, 3, -3];
 
+const FINITE = { fault: 1, rounds: 3 };
+
 /** A spec, and the model around which its parameters are probed. */
 export interface GivenModel {
   readonly spec: Spec;
   readonly given: SizedModel;
-}
-
-/** A set that grows with a parameter. */
-export interface Growth {
-  readonly set: string;
-  readonly size: number;
-  /** The members that the set gains if the parameter rises by one. */
-  readonly rate: number;
 }
 
 /** Returns the size of each set of ids. A spec without ids may number its nodes, so the ranges of its actions count. */
@@ -45,59 +41,25 @@ export function integersOf(spec: Spec): string[] {
   );
 }
 
-/** Returns the integer parameters that neither count faults nor are switched off by the value 0. */
-export function possibleSizes({ spec, given }: GivenModel): string[] {
-  return integersOf(spec).filter((name) => given.parameters[name] !== 0);
+/** Returns the number that replaces "any" in a small model. */
+export function finiteValue({ fault, min, max }: IntegerParameter): number {
+  return Math.max(min, Math.min(max, fault ? FINITE.fault : FINITE.rounds));
 }
 
-/** Returns the model with the nearest other value of a parameter; null if the spec accepts none. */
+/** Returns the model with the nearest other value of a parameter, or with a number for "any"; null if the spec accepts none. */
 export function probed(
   { spec, given }: GivenModel,
   name: string,
 ): { readonly model: Model; readonly change: number } | null {
-  for (const change of PROBED_CHANGES) {
-    const value = Number(given.parameters[name]) + change;
+  const old = Number(asLimit(given.parameters[name]));
+  const declared = spec.parameterNamed(name) as IntegerParameter;
+  const values =
+    old === Infinity
+      ? [finiteValue(declared), declared.default]
+      : PROBED_CHANGES.map((change) => old + change);
+  for (const value of values) {
     const sized = declaredWith(spec, { ...given.parameters, [name]: value });
-    if (sized !== null) return { model: sized.model, change };
+    if (sized !== null) return { model: sized.model, change: value - old };
   }
   return null;
-}
-
-/** Returns the sets that grow with a parameter; none if another set shrinks, as the honest nodes do with more traitors. */
-export function grownBy(around: GivenModel, name: string): Growth[] {
-  const near = probed(around, name);
-  if (near === null) return [];
-  const other = sizesOf(near.model);
-  const all = [...sizesOf(around.given.model)].map(([set, size]) => ({
-    set,
-    size,
-    rate: ((other.get(set) ?? size) - size) / near.change,
-  }));
-  return all.some(({ rate }) => rate < 0) ? [] : all.filter(({ rate }) => rate > 0);
-}
-
-/** Whether a parameter could be the size of a quorum: it counts several members of a set, but sizes no set of ids. */
-export function mayBeQuorum(around: GivenModel, name: string): boolean {
-  const { parameters, model } = around.given;
-  const value = Number(parameters[name]);
-  const fits = value > 1 && [...sizesOf(model).values()].some((size) => value <= size);
-  return fits && (model.idSets.length === 0 || grownBy(around, name).length === 0);
-}
-
-/** A spec may refuse a range of low values, but a budget of millions is not tried value by value. */
-const TRIED_VALUES_MAX = 8;
-
-/** Yields the values to try for the lowest one of a parameter, from `floor` upwards and below `end`. */
-export function* lowValues(spec: Spec, name: string, floor: number, end: number): Generator<number> {
-  const declared = spec.parameterNamed(name);
-  const first = Math.max(floor, declared?.type === "integer" ? declared.min : 0);
-  for (let value = first; value < Math.min(end, first + TRIED_VALUES_MAX); value++) yield value;
-}
-
-/** Whether a parameter may limit the rounds: it may be "any", or one of the `limits` that it sets is no budget. */
-export function countsRounds({ spec, given }: GivenModel, name: string, limits: readonly string[]): boolean {
-  const declared = spec.parameters[name];
-  const isBound = (limit: string): boolean =>
-    !given.model.variables.some((one) => one.role === "budget" && one.name === limit);
-  return declared?.type === "integer" && (declared.allowsAny ?? limits.some(isBound));
 }

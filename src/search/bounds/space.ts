@@ -1,12 +1,10 @@
-/**
- * The models that a spec declares around a given one, and the parameters that resize it. A parameter belongs to a budget or
- * a bound if changing the parameter changes that limit. No model of the space switches on a fault that was off.
- */
+/** The models that a spec declares around a given one. No model of the space switches on a fault that was off. */
 import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { isByName, type PropertySelection, selectedAmong } from "../../spec/selection.ts";
 import { canStart, declaredWith, type ParameterAssignment, type SizedModel } from "./declare.ts";
-import { type GivenModel, grownBy, limitsOf, possibleSizes } from "./sizes.ts";
+import { type Classified, classify } from "./roles.ts";
+import { type GivenModel, limitsOf } from "./sizes.ts";
 
 /**
  * The parameters that may change: those of a list, or all budgets and bounds and some sizes. With "nodes", the only size
@@ -25,12 +23,13 @@ export class ModelSpace implements GivenModel {
   /** The parameters of budgets and bounds. */
   readonly limiting: readonly string[];
   /** The parameters that act like a number of nodes. One that also sets a budget is in both lists. */
-  readonly sizing: readonly string[] = [];
+  readonly sizing: readonly string[];
   /** The parameters of the faults that are on. */
   readonly faults: readonly string[];
   readonly hasNodes: boolean;
   readonly #selected: readonly string[];
   readonly #policy: SpacePolicy;
+  #classified: readonly Classified[] | null = null;
 
   /** Every model must declare the properties that `selected` names. It may lack a skipped one. */
   constructor(
@@ -46,30 +45,33 @@ export class ModelSpace implements GivenModel {
       ? selectedAmong(given.model.properties, selected).map(({ name }) => name)
       : [];
     this.hasNodes = spec.parameters.nodes?.type === "integer";
-    const allowed = Object.keys(given.parameters).filter(
-      (name) => typeof choice === "string" || choice.includes(name),
+    const isAllowed = (name: string): boolean => typeof choice === "string" || choice.includes(name);
+    // The constants of another front end set no budget, and its models are slow to declare.
+    const known = given.model.frontEnd === null ? this.classified : [];
+    const on = known.filter(({ name, value }) => isAllowed(name) && name !== "nodes" && value !== 0);
+    const namesOf = (test: (one: Classified) => boolean): string[] => on.filter(test).map(({ name }) => name);
+    const hasOnlyNodes = choice === "nodes" || (choice === "cluster" && this.hasNodes);
+    const sizes = hasOnlyNodes ? [] : namesOf((one) => isSize(one, choice !== "cluster"));
+    this.sizing = Object.keys(given.parameters).filter((name) =>
+      name === "nodes" ? this.hasNodes && isAllowed(name) : sizes.includes(name),
     );
-    this.sizing = allowed.filter((name) => this.#isSize(name, choice));
-    this.limiting = allowed.filter((name) => name !== "nodes" && this.limitsChangedBy(name).length > 0);
-    this.faults = allowed.filter((name) => this.#isFaultOn(name));
+    this.limiting = namesOf(({ name }) => this.limitsChangedBy(name).length > 0);
+    // The walks of a stored key depend on this list, so a fault budget counts only under the name of its parameter.
+    this.faults = namesOf(
+      ({ name, declared, role, limits }) => role === "fault" && (declared.fault || limits.includes(name)),
+    );
   }
 
-  #isFaultOn(name: string): boolean {
-    const { parameters, model } = this.given;
-    if (parameters[name] === 0 || this.sizing.includes(name)) return false;
-    const declared = this.spec.parameterNamed(name);
-    if (declared?.type === "integer" && declared.fault) return true;
-    return this.limiting.includes(name) && model.variables.some((one) => one.fault && one.name === name);
+  get classified(): readonly Classified[] {
+    this.#classified ??= classify(this);
+    return this.#classified;
   }
 
-  #isSize(name: string, choice: VariedChoice): boolean {
-    if (name === "nodes") return this.hasNodes;
-    if (choice === "nodes" || (choice === "cluster" && this.hasNodes)) return false;
-    if (!possibleSizes(this).includes(name) || this.given.model.frontEnd !== null) return false;
-    // A single member, such as the only writer, is rather an assumption of the protocol than a cluster.
-    const growsSet = grownBy(this, name).some(({ size }) => size > 1);
-    if (growsSet && this.given.model.idSets.length > 0) return true;
-    return (growsSet || choice !== "cluster") && this.limitsChangedBy(name).length === 0;
+  /** Returns the budgets and bounds of the given model whose limits depend on a parameter. */
+  limitsChangedBy(name: string): string[] {
+    const limits = limitsOf(this.given.model);
+    const one = this.classified.find((other) => other.name === name);
+    return one === undefined || one.value === Infinity ? [] : one.limits.filter((limit) => limits.has(limit));
   }
 
   /** Returns a model with one parameter changed; null if the spec does not allow that value, or cannot start with it. */
@@ -91,16 +93,10 @@ export class ModelSpace implements GivenModel {
       this.#selected.every((name) => properties.some((property) => property.name === name))
     );
   }
+}
 
-  /** Returns the budgets and bounds whose limits depend on a parameter. */
-  limitsChangedBy(name: string): string[] {
-    const value = this.given.parameters[name];
-    if (typeof value !== "number" || value <= 0 || this.given.model.frontEnd !== null) return [];
-    const other = this.with(this.given, name, value + 1) ?? this.with(this.given, name, value - 1);
-    if (other === null) return [];
-    const limits = limitsOf(other.model);
-    return [...limitsOf(this.given.model)].flatMap(([limit, size]) =>
-      limits.get(limit) === size ? [] : [limit],
-    );
-  }
+/** A single member, such as the only writer, is rather an assumption of the protocol than a cluster. */
+function isSize({ role, idCount, limits, value }: Classified, isNamed: boolean): boolean {
+  if ((role === "cluster" || role === "ids") && idCount > 1) return true;
+  return isNamed && role !== "fault" && (limits.length === 0 || value === Infinity);
 }

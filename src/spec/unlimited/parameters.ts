@@ -13,11 +13,6 @@ export function plainIntegers(parameters: Parameters): [string, IntegerParameter
   );
 }
 
-/** Whether the name or the meaning of a parameter has a word for rounds. Only advice and the choice of a refusal may rest on it. */
-export function mentionsRounds(name: string, { meaning }: IntegerParameter): boolean {
-  return /term|round|ballot|epoch|view|election|timeout|generation/i.test(`${name} ${meaning}`);
-}
-
 /** Returns the parameters that are "any", apart from faults. */
 export function unlimitedIntegers(parameters: Parameters, limits: Values): [string, IntegerParameter][] {
   return plainIntegers(parameters).filter(([name]) => limits[name] === UNLIMITED);

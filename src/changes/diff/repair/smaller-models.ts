@@ -9,12 +9,11 @@ import { lowestForViolation } from "../../../check/simulate/spent/lowest-for-vio
 import { guideAlong } from "../../../check/simulate/trace-guide.ts";
 import type { Violation } from "../../../engine/step/trace.ts";
 import type { ParameterAssignment, SizedModel } from "../../../search/bounds/declare.ts";
-import { type Dimension, dimensionsOf } from "../../../search/bounds/dimensions.ts";
 import type { SearchOptions } from "../../../search/options.ts";
 import type { Spec } from "../../../spec/define-spec.ts";
 import type { IgnoreOff } from "../../../spec/state/ignoring.ts";
 import { guideOf } from "../../../walks/guide.ts";
-import { Descent } from "../../../walks/lowering/descent.ts";
+import { Descent, type FewestNodes } from "../../../walks/lowering/descent.ts";
 import { type KnownWay, Probes } from "../../../walks/lowering/probes.ts";
 import { VariedModels } from "../../../walks/varied-models.ts";
 
@@ -22,6 +21,9 @@ import { VariedModels } from "../../../walks/varied-models.ts";
 const WALK_STEPS = 50_000;
 
 const SEED = 1;
+
+/** One node has no message. */
+const NODES_MIN = 2;
 
 export interface LoweringRequest {
   readonly failure: Violation;
@@ -82,7 +84,7 @@ function spaceAround(spec: Spec, sized: SizedModel, request: LoweringRequest): V
 function lowestByProbes(around: VariedModels, request: LoweringRequest): Lowest | null {
   const { spec } = around;
   const { failure, ignoreOff, options, size } = request;
-  const fewest = dimensionsOf(around).find(({ name }) => name === size) ?? null;
+  const fewest = size === null ? null : { name: size, lowest: NODES_MIN };
   const fewer = fewest && withFewestNodes(around, fewest, request);
   const space = fewer === null ? around : spaceAround(spec, fewer.sized, request);
   const violation = fewer?.violation ?? failure;
@@ -98,11 +100,11 @@ function lowestByProbes(around: VariedModels, request: LoweringRequest): Lowest 
 /** One node less saves more than any budget, so these searches have no allowance. They end after the first that is too large. */
 function withFewestNodes(
   space: VariedModels,
-  { name, lowest, value }: Dimension,
+  { name, lowest }: FewestNodes,
   { failure, options }: LoweringRequest,
 ): { readonly sized: SizedModel; readonly violation: Violation } | null {
   const probes = new Probes({ spec: space.spec, space, violation: failure, options, seed: SEED });
-  for (let count = lowest; count < value; count++) {
+  for (let count = lowest; count < Number(space.given.parameters[name]); count++) {
     const sized = space.with(space.given, name, count);
     if (sized === null) continue;
     const answer = probes.search(sized);

@@ -129,7 +129,7 @@ export async function walkSubject(
   const skipsDeadlocks = reduce || skipIdle || (await fitOf(subject, changes)) === "unlimited";
   return check({
     ...subject,
-    parameters: withValues(given, await thread.call("valuesOfSearch", given)),
+    parameters: withValues(given, (await thread.call("profile", given)).searchValues),
     options: { ...common, ...(skipsDeadlocks ? { deadlock: false } : {}), simulate: true, ...added },
   });
 }

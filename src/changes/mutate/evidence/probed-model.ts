@@ -8,9 +8,9 @@ import { messagesFor } from "../../../engine/evaluation/instances.ts";
 import { readerOf } from "../../../engine/step/stepper.ts";
 import type { SharedMemory } from "../../../engine/store/memory.ts";
 import { type ParameterAssignment, startableWith } from "../../../search/bounds/declare.ts";
+import { finiteValue } from "../../../search/bounds/sizes.ts";
 import { reserve } from "../../../search/reserve.ts";
 import { memoryNeeds, wipeMemory } from "../../../search/worker.ts";
-import type { Spec } from "../../../spec/define-spec.ts";
 import { AssertionFailure } from "../../../spec/errors.ts";
 import { ANY } from "../../../spec/faults/amounts.ts";
 import { isTemporal } from "../../../spec/model/definitions.ts";
@@ -20,9 +20,6 @@ import type { Ids } from "../../../walks/model-steps.ts";
 import { DEADLOCK, keepMessages, ModelSystem } from "../../../walks/model-system.ts";
 import type { WalkTrace } from "../../../walks/system.ts";
 import type { FailureName, Wanted } from "./witness.ts";
-
-/** These values replace "any". */
-const FINITE = { fault: 1, bound: 3 } as const;
 
 const MEMORY_BYTES = 2 ** 28;
 
@@ -39,14 +36,17 @@ export interface ModelSettings {
 export function settingsOf(loaded: LoadedFile, options: CheckedOptions): ModelSettings | null {
   const { search, seed } = options;
   const given = loaded.resolve(givenParameters(loaded.spec, options));
-  const sized = startableWith(loaded, finiteValues(loaded.spec, given));
+  const unlimited = Object.keys(given).flatMap((name) => {
+    const declared = loaded.spec.parameterNamed(name);
+    return declared?.type === "integer" && given[name] === ANY ? { name, declared } : [];
+  });
+  const finite = Object.fromEntries(unlimited.map(({ name, declared }) => [name, finiteValue(declared)]));
+  const sized = startableWith(loaded, { ...given, ...finite });
   const simulates = seed !== null;
   if (sized === null || sized.model.driverHooks !== null) return null;
   if (simulates && filterOf(search.properties)?.only === "temporal") return null;
-  const hasAnyBound = Object.keys(given).some((name) => given[name] === ANY && !isFault(loaded.spec, name));
-  const isReduced = search.plan.method === "reduce" || hasAnyBound;
-  const hasAny = Object.values(given).includes(ANY);
-  const isPartial = simulates || hasAny || search.depthMax !== null;
+  const isReduced = search.plan.method === "reduce" || unlimited.some(({ declared }) => !declared.fault);
+  const isPartial = simulates || unlimited.length > 0 || search.depthMax !== null;
   const properties = sized.model
     .checkedProperties(search.properties)
     .filter(({ kind }) => (isTemporal(kind) ? !isPartial && !isReduced : kind !== "reachable" || !isPartial));
@@ -57,23 +57,6 @@ export function settingsOf(loaded: LoadedFile, options: CheckedOptions): ModelSe
     depthMax: search.depthMax,
     symmetry: search.plan.symmetry,
   };
-}
-
-/** A standard fault need not be a parameter of the spec. */
-function isFault(spec: Spec, name: string): boolean {
-  const declared = spec.parameters[name];
-  return declared?.type !== "integer" || declared.fault;
-}
-
-function finiteValues(spec: Spec, given: ParameterAssignment): ParameterAssignment {
-  const finite = (name: string): number => {
-    const declared = spec.parameters[name];
-    const wanted = isFault(spec, name) ? FINITE.fault : FINITE.bound;
-    return declared?.type === "integer" ? Math.max(declared.min, Math.min(declared.max, wanted)) : wanted;
-  };
-  return Object.fromEntries(
-    Object.entries(given).map(([name, value]) => [name, value === ANY ? finite(name) : value]),
-  );
 }
 
 export class ProbedModel {
