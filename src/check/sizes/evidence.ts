@@ -84,7 +84,11 @@ export async function searchForEvidence(
   for (const row of rows.filter((one) => checksLess(one) && holds(one) && isSameProtocol(main, one))) {
     const known = [...rows, ...added.filter(isSearched)];
     if (!doubts.some((doubt) => closes(row, doubt) && !isSettled(doubt, main, known))) continue;
-    const options = ordinaryOptions({ ...row, options: { ...runner.asked, parameters: row.options.parameters } }, {}, []);
+    const options = ordinaryOptions(
+      { ...row, options: { ...runner.asked, parameters: row.options.parameters } },
+      {},
+      [],
+    );
     added.push(await runner.attempt({ role: "omitted", options, workMax: WORK_MAX }));
     if (added.some(hasFailed)) break;
   }

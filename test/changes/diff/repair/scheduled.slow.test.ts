@@ -108,7 +108,13 @@ test("a repair that edits a recorded event is undecided, also if the step change
       m.invariant("Off", (s) => !s.get(wasOn));`,
     ),
   );
-  const { code, stdout } = run(["diff", scratch.write("bug.ts", bug), scratch.write("repair.ts", repair), "--max-nodes", "2"]);
+  const { code, stdout } = run([
+    "diff",
+    scratch.write("bug.ts", bug),
+    scratch.write("repair.ts", repair),
+    "--max-nodes",
+    "2",
+  ]);
   expect([code, stdout.replaceAll(/\s+/g, " ")]).toEqual([
     152,
     expect.stringContaining("the event that Flip records"),
