@@ -118,15 +118,20 @@ export function noteNeverFinal(engine: Engine): void {
   }
 }
 
-/** Whether the test is false at the start only because no node is down. Without crashes, `isDown` reads no variable. */
+/** Whether the test only counts the nodes that are down. Without crashes, `isDown` reads no variable. */
 function isOnlyForCrashes(engine: Engine, { question }: Check): boolean {
   const stepper = new Stepper(engine.values.declared);
   const start = engine.values.whole(initialStates(engine)[0]);
-  const down = engine.model.building.faults?.environment.down?.kind.name;
+  const environment = engine.model.building.faults?.environment;
+  const down = environment?.down?.kind;
+  const isOfDown = (slot: number): boolean => stepper.variableAt(slot).name === down?.name;
+  // A test may read further variables only once a node is down.
+  const allDown = (slot: number): unknown =>
+    isOfDown(slot) ? environment!.context.nodes.toSet() : start(slot);
   const recorder = new Recorder();
-  supposing(() => ask(question, {}, start, start, recorder));
+  for (const parts of [start, allDown]) supposing(() => ask(question, {}, parts, parts, recorder));
   const read = recorder.reads.map(({ slot }) => stepper.variableAt(slot));
-  return read.every((one) => (one.partOf ?? one).name === down);
+  return read.every((one) => (one.partOf ?? one).name === down?.name);
 }
 
 /** Notes the constraints that end every behaviour at its first step. */

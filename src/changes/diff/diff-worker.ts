@@ -193,9 +193,10 @@ export async function cutStep(
 export async function differingStep(
   given: GivenParameters,
   { trace }: Violation,
+  checked: readonly string[],
 ): Promise<FirstDifference | null> {
   const { firstDifference } = await import("../../check/compare/first-difference.ts");
-  return firstDifference(sizedModelOf(given)!.model, trace);
+  return firstDifference(sizedModelOf(given)!.model, trace, checked);
 }
 
 /** Returns the values that a search gives to the parameters which have another default in a simulation. */

@@ -50,6 +50,8 @@ interface Replay {
   readonly links: readonly IgnoringLink[];
   /** The names of the compared variables. */
   readonly variables: readonly string[];
+  /** Whether a difference at this path of a variable counts. */
+  readonly matters: (path: string) => boolean;
   /** History variables only reflect other effects, so they are compared if nothing else differs. */
   readonly histories: readonly string[];
   readonly networks: readonly string[];
@@ -80,16 +82,27 @@ export function hasSameShortcuts(
   );
 }
 
-/** Returns null if the correct version takes the whole trace, or if the versions cannot be compared. */
-export function firstDifference(correct: Model, trace: readonly TraceStep[]): FirstDifference | null {
+/**
+ * Returns null if the correct version takes the whole trace, or if the versions cannot be compared. With `checked`, the variables
+ * that the failed property reads, it ignores any other value that no action reads along the trace.
+ */
+export function firstDifference(
+  correct: Model,
+  trace: readonly TraceStep[],
+  checked?: readonly string[],
+): FirstDifference | null {
   const start = trace[0].state;
   const stepper = new Stepper(correct, { keepsIgnored: true });
   const initial = stepper.initialStates();
   if (initial.length === 0) return null;
-  const replay = replayOf(
-    stepper,
-    Object.keys(stepper.stateOf(initial[0])).filter((name) => name in start),
-  );
+  const read = checked && [...checked, ...initial.flatMap((parts) => pathsRead(stepper, parts, trace))];
+  const replay = {
+    ...replayOf(
+      stepper,
+      Object.keys(stepper.stateOf(initial[0])).filter((name) => name in start),
+    ),
+    matters: (path: string): boolean => read?.some((other) => overlap(path, other)) ?? true,
+  };
   if (replay.variables.length === 0) return null;
   // Several states may fit the trace, if they differ in variables that only the correct version has.
   let states = initial
@@ -158,6 +171,20 @@ function readsAny(
   return false;
 }
 
+/** Returns the paths that any action reads in the states of a trace, as far as the correct version takes its steps. */
+function pathsRead(stepper: Stepper, start: Parts, trace: readonly TraceStep[]): string[] {
+  const states = [start];
+  for (const step of trace.slice(1)) {
+    const made = successorsLike(stepper, states.slice(-1), step)?.at(0);
+    if (made === undefined) break;
+    states.push(made.parts);
+  }
+  const instances = stepper.instances.filter(({ action }) => !action.isStandardFault);
+  return states.flatMap((parts) =>
+    readsOf(stepper, parts, instances).map(({ slot, field }) => shownAt(stepper, parts, slot, field).what),
+  );
+}
+
 /** `path` has the states before the disabled step. */
 function disabledStep(
   stepper: Stepper,
@@ -177,7 +204,7 @@ function disabledStep(
   return { step: step.step, effects: [], ...(obstacle && { obstacle }) };
 }
 
-function replayOf(stepper: Stepper, shared: readonly string[]): Replay {
+function replayOf(stepper: Stepper, shared: readonly string[]): Omit<Replay, "matters"> {
   const roles = new Map(stepper.model.variables.map(({ name, role }) => [name, role]));
   return {
     stepper,
@@ -224,7 +251,9 @@ function outcomeOf(replay: Replay, made: Successor, before: ItfState, step: Trac
     ignored: dropped,
   };
   const effects = [
-    ...differencesIn(replay.variables, before, step.state, state),
+    ...differencesIn(replay.variables, before, step.state, state).filter(
+      (one) => !("path" in one) || replay.matters(one.path),
+    ),
     ...trafficDifferences(actual, correct, replay.channels),
   ];
   const omissions = omissionsIn(actual, correct);

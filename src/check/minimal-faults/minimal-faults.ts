@@ -76,6 +76,7 @@ export async function minimalFaults(
   let checked = 0;
   let undecided: FaultCounts | null = null;
   let excused = 0;
+  let hasFailedAction = false;
   for (const budgets of combinations) {
     const isBroken = (name: string): boolean =>
       (breaking.get(name) ?? []).some(({ faults }) => isWithin(faults, budgets));
@@ -95,9 +96,12 @@ export async function minimalFaults(
     const isOpen = report.properties.some(
       ({ kind, verdict }) => kind !== "reachable" && verdict === "undecided",
     );
+    hasFailedAction ||= report.violations.some(isOfAction);
     if (isOpen || report.stopped !== null) undecided ??= budgets;
     excused = Math.max(excused, report.excused ?? 0);
   }
+  // A search cannot know whether a failed step would have led to a final state, so the analysis makes no claim.
+  if (hasFailedAction && breaking.get(DEADLOCK)?.length === 0) breaking.delete(DEADLOCK);
   return { breaking, declared, checked, undecided, excused, goals, partlyDeclared, assumed: [...assumed] };
 }
 

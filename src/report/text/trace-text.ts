@@ -241,7 +241,7 @@ export function thrower({ property, instance, question }: Violation): string {
 }
 
 function legend(
-  { trace, property, causes, ending }: Violation,
+  { trace, property, causes, ending, cannotEnd }: Violation,
   origin: TraceOrigin,
   isAbbreviated: boolean,
   { startAfter }: TracedModel,
@@ -252,9 +252,11 @@ function legend(
     ending !== undefined && repeats(ending, trace.length - 1)
       ? "a loop that violates the property"
       : "a state where the property stays violated";
+  // In a large model, an earlier state of the trace may be stuck too.
+  const target = cannotEnd && origin === "search" ? " to this state" : "";
   const what =
     ending === undefined
-      ? ORIGIN_IN_WORDS[origin]
+      ? ORIGIN_IN_WORDS[origin] + target
       : `A ${origin === "search" ? "shortest " : ""}path to ${end}`;
   const faults = trace.filter((step) => step.fault).length;
   const noFaults = startAfter === undefined ? ", without faults" : "";

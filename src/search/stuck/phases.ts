@@ -57,7 +57,9 @@ export function afterWholeSearch(context: WorkerContext): PhaseId {
   // A failed action leaves a step out, so its state could seem stuck.
   const isOpen =
     options.deadlock &&
-    engine.findings.violations().every(({ check }) => options.keepGoing && check !== null);
+    engine.findings
+      .violations()
+      .every(({ kind }) => options.keepGoing && kind !== "deadlock" && kind !== "action-error");
   if (!isOpen || context.isOnDisk || !needsStuckRule(engine.model)) return endExploration(context);
   engine.memory.marks.fill(MARK.open, 0, engine.space.table.roots.idCount);
   return engine.model.finals.length > 0 ? sweepBackwards(context) : afterSweeps(context);

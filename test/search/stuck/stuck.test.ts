@@ -238,6 +238,17 @@ describe("a spec that reaches no final state without faults", () => {
     expect(doubtsOf(declare)).toEqual(["never-final"]);
   });
 
+  test("gets a doubt if its test reads another variable only after a crash", () => {
+    const declare: Declare = (m) => {
+      const nodes = m.scalarset("node", 2);
+      const [isAwake, hasView] = [m.perNode("isAwake", nodes, false), m.cell("hasView", false)];
+      m.action("Turn", { i: nodes }, (s, { i }) => s.update(isAwake, i, (was) => !was));
+      const faults = m.faults(nodes, { crash: 1 });
+      m.final("FailedOver", (s) => nodes.some((i) => faults.isDown(s, i)) && s.get(hasView));
+    };
+    expect(doubtsOf(declare)).toEqual(["never-final"]);
+  });
+
   test("gets a doubt if it has no faults", () => {
     const declare: Declare = (m) => {
       const state = stateOf(m);
@@ -364,4 +375,19 @@ test("--continue finds a stuck state after a violated invariant, and leaves it o
     throw new Error("broken");
   };
   expect(kindsWith((m) => m.action("Fail", throwing))).toEqual([["action-error"], true]);
+});
+
+test("--continue gives only the deadlock its reason, also beside a violated temporal property", () => {
+  const masked = job((m, state) => {
+    beating(m);
+    m.invariant("NeverDone", (s) => s.get(state) !== "done");
+    m.fair("weak", "Finish");
+    m.eventually("Ends", (s) => s.get(state) === "done");
+  });
+  const { violations } = explore(modelOf(masked), { keepGoing: true });
+  expect(Object.fromEntries(violations.map(({ kind, cannotEnd }) => [kind, cannotEnd]))).toEqual({
+    deadlock: true,
+    invariant: undefined,
+    temporal: undefined,
+  });
 });

@@ -53,8 +53,6 @@ export interface Declaration {
   readonly names: readonly string[];
   /** The shapes of the assertions in that code. */
   readonly assertions: readonly string[];
-  /** The shapes of the events that it records in histories. */
-  readonly events: readonly string[];
   readonly location: Place | null;
 }
 

@@ -24,7 +24,7 @@ interface NamedDeclaration {
 }
 
 /** The code of one declaration. */
-type Code = Omit<Declaration, "kind" | "name" | "location">;
+type Code = Pick<Declaration, "text" | "helpers" | "shape" | "histories" | "names" | "assertions">;
 
 type CodeOf = (kind: string, name: string) => Code;
 
@@ -56,7 +56,7 @@ export function declarationsOf(bundle: Bundle, model: Model): Declaration[] {
 }
 
 function plainCode(text: string): Code {
-  return { text, helpers: {}, shape: text, histories: [], names: [], assertions: [], events: [] };
+  return { text, helpers: {}, shape: text, histories: [], names: [], assertions: [] };
 }
 
 function codeInTypeScript(bundle: Bundle, model: Model): CodeOf {
@@ -79,15 +79,13 @@ function codeInTypeScript(bundle: Bundle, model: Model): CodeOf {
     const pieces = [...new Set(own)];
     const { shape, helpers, names: read } = shapes.of(pieces, name);
     const used = helpers.map((helper) => [helper, names.helpers.get(helper)!] as const);
-    const whole = [...pieces, ...used.flatMap(([, code]) => code)];
     return {
       text: plain(pieces.join("\n")),
       helpers: Object.fromEntries(used.map(([helper, code]) => [plain(helper), plain(code.join("\n"))])),
       shape: hashOf(shape),
       histories: used.flatMap(([, code]) => (isHistory(code) ? codeHashOf(code) : [])),
       names: read,
-      assertions: shapes.ofArguments(whole, /\bassert\d*\)?$/, 0).map(hashOf),
-      events: shapes.ofArguments(whole, /\.record$/, 1).map(hashOf),
+      assertions: shapes.ofAssertions([...pieces, ...used.flatMap(([, code]) => code)]).map(hashOf),
     };
   };
 }

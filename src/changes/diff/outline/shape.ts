@@ -58,15 +58,15 @@ export class Shapes {
     return this.#withHelpers((writer) => [...pieces.map((piece) => withoutName(piece, writer)), ...computed]);
   }
 
-  /** Returns the shape of the argument with this index, for each call of a function whose text matches `callee`. */
-  ofArguments(pieces: readonly string[], callee: RegExp, index: number): string[] {
+  /** Returns the shape of the condition of each call of `assert`. */
+  ofAssertions(pieces: readonly string[]): string[] {
     const modules = pieces.map((piece) => this.#parse(piece)).filter((one) => typeof one !== "string");
     return modules.flatMap((module) =>
       module.nodes.flatMap((node) => {
-        if (node.type !== "CallExpression" || node.arguments.length <= index) return [];
-        if (!callee.test(module.textOf(node.callee))) return [];
+        if (node.type !== "CallExpression" || node.arguments.length === 0) return [];
+        if (!/\bassert\d*\)?$/.test(module.textOf(node.callee))) return [];
         const { shape, names } = this.#withHelpers((writer) => [
-          serialized(module, node.arguments[index], writer),
+          serialized(module, node.arguments[0], writer),
         ]);
         return JSON.stringify([shape, names]);
       }),

@@ -146,7 +146,7 @@ const WEAKENING: Readonly<Record<string, readonly UnplacedChange["change"][]>> =
   "accepted doubt": ["added"],
 };
 
-type Code = Omit<Declaration, "location" | "names" | "assertions" | "events" | "histories">;
+type Code = Omit<Declaration, "location" | "names" | "assertions" | "histories">;
 
 function codeByName(declarations: readonly Declaration[]): [string, Code][] {
   const keyOf = ({ kind, name }: Declaration): string => `${kind} ${name}`;

@@ -11,6 +11,7 @@ import { withValues } from "../../../check/options/changes.ts";
 import { checkOptions, withSelection } from "../../../check/options/options.ts";
 import { isOfProperty } from "../../../engine/step/trace.ts";
 import { isTemporal } from "../../../report/lasso.ts";
+import { stateName } from "../../mutate/evidence/former-names.ts";
 import type { Declaration, Outline, UnplacedChange } from "../outline/change.ts";
 import { formerNames, halfRenamed, withFormerNames } from "../outline/renaming.ts";
 import {
@@ -89,7 +90,7 @@ export async function doubtsAbout(
       : (otherModel(checks, renamed) ??
         (await cutTrace(pair.repair, values, bug)) ??
         (await unseenStall(pair.bug, changes, bug)) ??
-        (await otherRecording(pair.repair, changes, bug, withEditedEvents(bug, before, after))));
+        (await otherRecording(pair.repair, changes, bug, before)));
   // Such a check may be switched off in the repair. But a correct one may read the size of a quorum, so it is only named.
   const switched = switchedChecks(before, after);
   const edits = {
@@ -114,34 +115,20 @@ export async function doubtsAbout(
   };
 }
 
-/**
- * No action reads a history, so a step that only records something else leaves the protocol as it is. If the code of its event
- * is edited, the pass may be due to that edit, whatever else the step changes. `edited` names such actions.
- */
+/** No action reads a history. So a step leaves the protocol as it is if it only records something else, or writes what nobody reads. */
 async function otherRecording(
   { thread, parameters }: VersionUnderTest,
   changes: ParameterOverrides,
   { run, failure }: CheckedSubject,
-  edited: readonly string[],
+  { declarations }: Outline,
 ): Promise<string | null> {
-  const first = await thread.call("differingStep", withValues(parameters, changes), failure!);
-  if (first === null || first.effects.length === 0) return null;
-  const histories = onlyHistories(run, first.effects);
-  const action = failure!.trace[first.step].actionName!;
-  if (histories.length === 0 && !edited.includes(action)) return null;
-  const what =
-    histories.length > 0 ? `only the history ${listed(histories)}` : `the event that ${action} records`;
-  return `in the first step that differs, the repair changes ${what}; if that edit is right, make it in both versions`;
-}
-
-/** If the bug's property reads a history, returns the actions in which the repair replaces one event by another. */
-function withEditedEvents(bug: CheckedSubject, before: Outline, after: Outline): string[] {
-  if (!readsHistory(bug, before)) return [];
-  return before.declarations.flatMap(({ kind, name, events }) => {
-    const now = after.declarations.find((one) => one.kind === kind && one.name === name)?.events ?? [];
-    const [old, edited] = [new Set(events), new Set(now)];
-    return old.isSubsetOf(edited) || edited.isSubsetOf(old) ? [] : name;
-  });
+  const own = declarations.filter(({ name }) => name === failure!.property).flatMap(({ names }) => names);
+  const checked = run.declared.variables.flatMap(({ name }) => (own.includes(stateName(name)) ? name : []));
+  const first = await thread.call("differingStep", withValues(parameters, changes), failure!, checked);
+  const histories = onlyHistories(run, first?.effects ?? []);
+  return histories.length === 0
+    ? null
+    : `in the first step that differs, the repair changes only the history ${listed(histories)}; if that edit is right, make it in both versions`;
 }
 
 /** A stall may need steps beyond the bounds. The repair's pass then says nothing, because the bug passes too. */

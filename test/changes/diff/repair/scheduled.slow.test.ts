@@ -94,7 +94,7 @@ test("a repair that only disables an action, and no longer expects it, is no evi
   ]);
 });
 
-test("a repair that edits a recorded event is undecided, also if the step changes a variable", () => {
+test("a repair that edits a recorded event is undecided, also if the step changes a variable that nobody reads", () => {
   const [bug, repair] = [
     ["true", "true"],
     ["false", "s.get(count) > 0"],
@@ -104,14 +104,20 @@ test("a repair that edits a recorded event is undecided, also if the step change
       `const [locked, count] = [m.cell("locked", false), m.cell("count", 0)];
       const wasOn = m.history("wasOn", false, (_, now: boolean) => now);
       m.action("Flip", (s) => s.set(locked, ${isLocked}).record(wasOn, ${event}));
-      m.action("Clear", (s) => s.set(count, 0).set(locked, !s.get(locked)));
+      m.action("Clear", (s) => s.set(count, -Math.abs(s.get(count) + 1) % 2));
       m.invariant("Off", (s) => !s.get(wasOn));`,
     ),
   );
-  const { code, stdout } = run(["diff", scratch.write("bug.ts", bug), scratch.write("repair.ts", repair), "--max-nodes", "2"]);
+  const { code, stdout } = run([
+    "diff",
+    scratch.write("bug.ts", bug),
+    scratch.write("repair.ts", repair),
+    "--max-nodes",
+    "2",
+  ]);
   expect([code, stdout.replaceAll(/\s+/g, " ")]).toEqual([
     152,
-    expect.stringContaining("the event that Flip records"),
+    expect.stringContaining("only the history wasOn"),
   ]);
 });
 
