@@ -3,6 +3,7 @@ import { growBits } from "../engine/layout.ts";
 import { CapacityError } from "../engine/parts/capacity-error.ts";
 import { CONTROL, headerOf } from "../engine/store/memory.ts";
 import type { WorkerContext } from "./context.ts";
+import { collectIfLarge } from "./threads/late-collection.ts";
 
 /** The initial number of slots in each index of states. */
 export const SLOTS_FIRST = 2 ** 18;
@@ -32,6 +33,7 @@ export function reindex(context: WorkerContext, then: () => void): void {
   const { roots, inner } = context.engine.space.table;
   const { rank, size } = barrier;
   const tables = [roots, inner].filter((_, n) => (control[CONTROL.reindex] & (1 << n)) !== 0);
+  collectIfLarge();
   for (const table of tables) table.clearShare(rank, size);
   barrier.meet(() => {});
   for (const table of tables) table.indexShare(rank, size);

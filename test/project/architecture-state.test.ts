@@ -55,6 +55,7 @@ const LASTING = {
     "search/memory/reserved.ts heldCount",
     "search/threads/bytecode.ts unsaved",
     "search/threads/import-bundle.ts jobCounts",
+    "search/threads/late-collection.ts keptCount",
   ],
 };
 

@@ -39,6 +39,8 @@ export interface BundleFile {
 
 export interface Bundle extends BundleFile, Locator, Disposable {
   readonly url: string;
+  /** Whether the spec may start a process, such as a driver. */
+  readonly mayStartProcess?: boolean;
 }
 
 /** Returns the first spec location in an error's stack trace, such as `specs/raft.ts:12`; null if there is none. */
@@ -88,7 +90,8 @@ export async function bundle(
   const readers = ownReaders(metafile, linted);
   const made = openBundle({ file, inputs, readers, links: linksOf(metafile) }, building.move());
   bundles.set(directory, made);
-  return made;
+  const mayStartProcess = !linted.facts.isSelfContained || /\b(implementation|driverHello)\b/.test(text);
+  return Object.assign(made, { mayStartProcess });
 }
 
 const isOwn = (file: string): boolean => packageFolderOf(file) === null;

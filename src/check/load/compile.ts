@@ -152,6 +152,11 @@ export async function withoutTypes(text: string): Promise<string> {
   }
 }
 
+/** Starts the process of esbuild. If that fails, the next build reports the error. */
+export function startEsbuild(): void {
+  transform("", {}).catch(() => {});
+}
+
 /** Strips comments and insignificant whitespace from a module. */
 export function withoutBlanks(text: string): Promise<string> {
   const options = { loader: "js", minifyWhitespace: true, legalComments: "none", charset: "utf8" } as const;

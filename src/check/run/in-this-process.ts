@@ -11,7 +11,10 @@ import { displayPath } from "../../base/os/paths.ts";
 import { checkReport } from "../../report/formats/json.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import type { RunInfo } from "../../report/run-info.ts";
+import { freeAddressSpace } from "../../search/make-room.ts";
 import type { SearchResult } from "../../search/result.ts";
+import { collectsLate } from "../../search/threads/late-collection.ts";
+import { hasIdleThreads } from "../../search/threads/pool.ts";
 import type { SearchOnce } from "../attempts/run-attempts.ts";
 import { bundleSpec } from "../load/bundle-spec.ts";
 import { type VariablesRead, variablesRead } from "../load/content-hash.ts";
@@ -55,6 +58,7 @@ export async function checkHere(
   const bundling = bundleSpec(path, asked.files, recorder ? [recorder.rule] : [], asked.texts);
   const spec = { file: displayPath(path), bundling, options: asked };
   try {
+    if (collectsLate() && hasIdleThreads() && (await bundling).mayStartProcess) await freeAddressSpace();
     await using adviser = adviserFor(path, bundling, asked, hooks.signal);
     await using runner = new RowRunner(spec, { path, hooks, searchOnce, advising: adviser.advising });
     const row = await decidingRow(runner);

@@ -9,8 +9,10 @@ import { countBeside } from "../../search/memory/memory-gauge.ts";
 import { freeReserved } from "../../search/memory/reserved.ts";
 import type { Progress } from "../../search/result.ts";
 import { saveBytecode } from "../../search/threads/bytecode.ts";
+import { collectLate } from "../../search/threads/late-collection.ts";
 import { isPoolClean } from "../../search/threads/pool.ts";
 import { errorData } from "../errors/error-data.ts";
+import { startEsbuild } from "../load/compile.ts";
 import { type CheckHooks, checkHere } from "./in-this-process.ts";
 import type { FromProcess, ToProcess } from "./process.ts";
 
@@ -32,6 +34,8 @@ async function answer(request: Extract<ToProcess, { type: "check" }>): Promise<v
   stopping = new AbortController();
   directory = scratch;
   useTemporaryRoot(scratch);
+  // After a TLA+ spec, this process might be unable to start esbuild for the next one.
+  if (request.mayStay) startEsbuild();
   const onProgress = (progress: Progress): void => void send({ type: "progress", progress });
   const hooks: CheckHooks = {
     onProgress,
@@ -64,6 +68,7 @@ async function cleanUp(): Promise<boolean> {
   return freeReserved();
 }
 
+collectLate();
 countBeside(otherProcesses());
 hideFreshPages(process.env);
 process.on("message", (message: ToProcess) => {

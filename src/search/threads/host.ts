@@ -11,6 +11,7 @@ import { areSelfContained } from "../../spec/source-facts.ts";
 import { collectGarbage, freeReserved } from "../memory/reserved.ts";
 import { cacheBytecode, saveBytecode } from "./bytecode.ts";
 import { PortQueue } from "./inbox.ts";
+import { keepsGarbage } from "./late-collection.ts";
 import {
   type FromHost,
   type HostData,
@@ -78,6 +79,7 @@ async function cleanUp(): Promise<ThreadCondition> {
   await immediate();
   specScope.dispose();
   if (specScope.isRetired || haveBuiltInsChanged()) return "retired";
+  if (keepsGarbage()) return "clean";
   if (heapBytes() > COLLECTED_BYTES_MAX || !(await freePatiently())) return "full";
   if (heapBytes() > KEPT_BYTES_MAX) collectGarbage();
   return heapBytes() > KEPT_BYTES_MAX ? "full" : "clean";

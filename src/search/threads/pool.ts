@@ -78,6 +78,10 @@ export function hasRoomForReuse(memoryBytesMax: number): boolean {
   return memoryBytesMax >= ROOMY_BYTES_MIN;
 }
 
+export function hasIdleThreads(): boolean {
+  return pool.idle.size > 0;
+}
+
 export function endIdleThreads(): Promise<void> {
   return pool.idle.endAll();
 }

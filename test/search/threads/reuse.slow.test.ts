@@ -2,6 +2,7 @@
 
 import { execFileSync } from "node:child_process";
 import { afterAll, describe, expect, test } from "vitest";
+import { isAddressSpaceLimited } from "../../../src/base/os/address-space.ts";
 import { cleanEnvironment, ROOT, Scratch, specText } from "../../cli/binary.ts";
 import { bundledText } from "../../support/engine.ts";
 import { type Call, inOneProcess, PLACES } from "./in-one-process.ts";
@@ -21,12 +22,18 @@ function spec(before: string, invariant = "true"): string {
 const PLAIN: Call = [spec("")];
 
 describe.each(Object.entries(PLACES))("in %s", (_, variables) => {
-  test("later checks start nothing, and leave no address space reserved", () => {
+  test("later checks start nothing", () => {
     const called = inOneProcess([PLAIN, ["examples/tla/Lock.tla"], [spec("", "false")], PLAIN], variables);
     expect(called.map(({ report }) => report.verdict)).toEqual(["holds", "violated", "violated", "holds"]);
     // On a busy machine, a thread may take too long to clean up.
     expect(called.at(-1)!.startCount).toBeLessThanOrEqual(2);
-    for (const { reservedMiB } of called) expect(reservedMiB).toBeLessThan(2048);
+  });
+
+  test("after other checks, esbuild and a driver can start", () => {
+    const driven: Call = ["examples/drivers/promises/spec.ts", { maxDepth: 1 }];
+    const called = inOneProcess([["examples/tla/Lock.tla"], PLAIN, driven], variables);
+    const verdicts = called.map(({ report }) => report.verdict ?? report.thrown);
+    expect(verdicts).toEqual(["violated", "holds", "stopped"]);
   });
 
   test("a spec sees the current environment", () => {
@@ -50,6 +57,25 @@ describe.each(Object.entries(PLACES))("in %s", (_, variables) => {
     expect(after.report).toEqual(before.report);
   });
 });
+
+test("checks leave no address space reserved in the calling process", () => {
+  for (const { reservedMiB } of inOneProcess([PLAIN, PLAIN])) expect(reservedMiB).toBeLessThan(2048);
+});
+
+test.skipIf(isAddressSpaceLimited())(
+  "a thread keeps the garbage of 16 jobs, and none in a large process",
+  () => {
+    const program = `
+    import { collectLate, keepsGarbage } from "./src/search/threads/late-collection.ts";
+    const kept = [keepsGarbage()];
+    collectLate();
+    kept.push(Array.from({ length: 20 }, keepsGarbage).indexOf(false));
+    globalThis.large = Buffer.alloc(2 ** 29, 1);
+    console.log(JSON.stringify([...kept, keepsGarbage()]));`;
+    const output = execFileSync(process.execPath, ["--input-type=module", "-e", program], { cwd: ROOT });
+    expect(JSON.parse(String(output))).toEqual([false, 16, false]);
+  },
+);
 
 /** What a spec does at its top level, and what must hold in the next spec. */
 const CHANGES = [
