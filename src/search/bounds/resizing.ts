@@ -4,11 +4,11 @@ import { isStandardFault, STANDARD_FAULTS } from "../../spec/faults/index.ts";
 import { writtenRange } from "../../spec/parameters.ts";
 import { computesWith, hasWord } from "../../spec/source-facts.ts";
 import { type ParameterAssignment, type SizedModel, startableWith } from "./declare.ts";
-import { type Classified, classify, type Role } from "./roles.ts";
+import { type Classified, classify, type ParameterRole } from "./roles.ts";
 
 export interface Resizing {
   readonly name: string;
-  readonly role: Exclude<Role, "unknown">;
+  readonly role: Exclude<ParameterRole, "unknown">;
   /** Infinity for "any". */
   readonly value: number;
   /** The bounds and budgets whose limits it sets. */
@@ -49,7 +49,7 @@ export function resizingsOf(spec: Spec, given: SizedModel): Resizing[] {
     for (const one of all.filter((other) => other.role === role)) {
       const { name, value, limits } = one;
       const usual = Number.isFinite(value) ? value : standInForAny(spec, given, one);
-      const useful = LOWEST[role === "bound" && one.countsRounds ? "rounds" : role];
+      const useful = LOWEST[role === "bound" && (one.countsRounds || value === Infinity) ? "rounds" : role];
       const fitting = role === "cluster" && !isFree ? fittingCluster(one, needNodes) : 0;
       const lowest = lowestAccepted(spec, smallest, name, [Math.max(useful, fitting, floorOf(one)), usual]);
       if (lowest < value) smallest = { ...smallest, [name]: lowest };

@@ -6,7 +6,7 @@ import { declaredWith, type ParameterAssignment } from "./declare.ts";
 import { type GivenModel, limitsOf, probed, sizesOf } from "./sizes.ts";
 
 /** "bound" includes budgets. "cluster" is a number of nodes, and "ids" that of any other ids, such as clients. */
-export type Role = "bound" | "fault" | "cluster" | "ids" | "unknown";
+export type ParameterRole = "bound" | "fault" | "cluster" | "ids" | "unknown";
 
 /** A set that grows with a parameter. */
 interface Growth {
@@ -19,7 +19,7 @@ interface Growth {
 export interface Classified {
   readonly name: string;
   readonly declared: IntegerParameter;
-  readonly role: Role;
+  readonly role: ParameterRole;
   /** Infinity for "any". */
   readonly value: number;
   /** The bounds and budgets whose limits it sets. A number of ids may set some too. */
@@ -84,7 +84,7 @@ function classified(around: GivenModel, name: string, declared: IntegerParameter
 }
 
 /** In a spec without ids, a parameter that widens the range of an action and sets no limit may number the nodes. */
-function roleOf({ limits, sets, setsFault }: Effects, value: number, sizesIds: boolean): Role {
+function roleOf({ limits, sets, setsFault }: Effects, value: number, sizesIds: boolean): ParameterRole {
   if (value === Infinity) return "bound";
   if (sizesIds) return "ids";
   if (limits.length > 0) return setsFault ? "fault" : "bound";

@@ -74,6 +74,7 @@ test("no description changes a role or a range", () => {
 test("a bound or budget rises without a written max, and falls to two rounds or one step", () => {
   expect(resizings({})).toMatchObject({ top: { step: 1, lowest: 2 }, requests: { step: 1, lowest: 1 } });
   expect(resizings({}, { top: "any" }).top).toMatchObject({ step: null, lowest: 2, usual: 4 });
+  expect(resizings({}, { requests: "any" }).requests.lowest).toBe(2);
 });
 
 test.each([
