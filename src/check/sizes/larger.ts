@@ -32,6 +32,12 @@ import { workOfPass } from "./work-limit.ts";
  */
 const WORK = { fault: 3.5, first: 1, rest: 4 };
 
+/** The joint size is searched only if no row before it has needed more work, or if one has enabled an idle action. */
+const SMALL_ROW_WORK = 0.75;
+
+/** Up to this many states, a search costs little more than its start. It may then try any number of a fault first. */
+const TINY_STATES = 500;
+
 /** These faults leave no lasting damage, so a protocol that tolerates one tolerates any number. */
 const REPEATABLE = ["restart", "duplication"];
 
@@ -106,8 +112,9 @@ class Look {
     const withLimits = rising.filter((one) => !isIds(one)).flatMap((one) => this.#first(raised(one)));
     const withIds = rising.filter(isIds).flatMap((one) => this.#first(raised(one)));
     const joinable = await this.#read([...withFaults, ...withLimits]);
-    const together = joinable.length > 1 && !this.#hasFailed ? this.#first(joinable.flat()) : [];
-    await this.#read([...withIds, ...together]);
+    const together = joinable.length > 1 && this.#isWorthJoining() ? [this.#look(joinable.flat(), WORK.first)] : [];
+    await this.#read(withIds);
+    await this.#read(together, true);
     if (this.#hasFailed) return this.#rows;
     const workMax = Math.max(WORK.rest, this.#workOfPass) / this.#unfinished.length;
     const again = this.#unfinished.map((changes) => this.#look(changes, WORK.first + workMax));
@@ -117,6 +124,12 @@ class Look {
 
   get #hasFailed(): boolean {
     return this.#rows.some(hasFailed);
+  }
+
+  #isWorthJoining(): boolean {
+    const rows = this.#rows.filter(isSearched);
+    const wakesAction = rows.some((row) => enabledIn(row).some((name) => !enabledIn(this.#main).includes(name)));
+    return !this.#hasFailed && (wakesAction || rows.every(({ work }) => work <= SMALL_ROW_WORK));
   }
 
   /** Lists the rows up to the first failure. Returns the sizes that have ended with more states than the main one. */
@@ -163,7 +176,7 @@ class Look {
       const options = rowOptions(this.#main.options, "support", given, changesOf({ [name]: amount }, [name]));
       return this.#unlessInDoubt(await this.#runner.attempt({ role: "fault", name, options, workMax }));
     };
-    const mayRepeat = REPEATABLE.includes(name) && this.#workOfPass < WORK.first && !this.#main.result.reduce;
+    const mayRepeat = REPEATABLE.includes(name) && countOf(this.#main) <= TINY_STATES && !this.#main.result.reduce;
     if (!mayRepeat) return search(1);
     const any = await search(ANY, STATES_FACTOR_OF_ONE * countOf(this.#main) + 1);
     if (holds(any) && !(any as SearchedRow).claimsNothing) return any;
@@ -185,6 +198,12 @@ class Look {
 
 function raised({ name, role, value, step }: Resizing): GivenParameter[] {
   return changesOf({ [name]: value + step! }, role === "fault" ? [name] : []);
+}
+
+/** Returns the actions of the protocol that have run. */
+function enabledIn({ run, result }: SearchedRow): string[] {
+  const own = run.declared.actions.filter(({ fault, isBuiltIn }) => !fault && !isBuiltIn);
+  return own.map(({ name }) => name).filter((name) => result.coverage.actions[name]?.enabled > 0);
 }
 
 function countOf({ result }: SearchedRow): number {

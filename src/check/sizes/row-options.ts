@@ -11,8 +11,8 @@ import { type CheckedOptions, checkOptions } from "../options/options.ts";
 import type { SizedCheck } from "./row.ts";
 
 /**
- * "verdict": the row has every test of a check. "support": it leaves the test of shortcuts to the main size.
- * "look": it only looks for a counterexample, which is replayed. So it needs no audit or cross-check either.
+ * "verdict": the row has every test of a check. "support": it leaves the cross-check and the test of shortcuts to the main size.
+ * "look": it only looks for a counterexample, which is replayed. So it needs no audit either.
  */
 export type Purpose = "verdict" | "support" | "look";
 
@@ -42,7 +42,8 @@ export function rowOptions(
       ...options.search,
       ...{ workers, memoryBytesMax },
       ...(others && { others }),
-      ...(purpose === "look" && { audit: false, crossCheck: false }),
+      ...(purpose !== "verdict" && { crossCheck: false }),
+      ...(purpose === "look" && { audit: false }),
     },
   });
 }

@@ -1,44 +1,31 @@
 import { expect, test } from "vitest";
-import { growthLeft, isLarge, mayEnd } from "../../../src/check/sizes/forecast.ts";
+import { isLarge, statesAtForecast, TOO_MANY_STATES } from "../../../src/check/sizes/forecast.ts";
 import { PROFILES } from "../../report/progress/profiles.ts";
-
-const MEMORY = 8 * 2 ** 30;
 
 const sum = (widths: readonly number[]) => widths.reduce((total, width) => total + width, 0);
 
-/** The progress at the end of the last level. */
-function after(levels: readonly number[], statesPerSecond = 100_000) {
-  const distinct = sum(levels);
-  const counts = { distinct, generated: distinct, queued: levels.at(-1)!, depth: levels.length - 1 };
-  return { ...counts, levels, seconds: distinct / statesPerSecond, memoryBytes: 0, growing: "" };
-}
+const after = (levels: readonly number[]) => ({ levels, distinct: sum(levels) });
 
 const TRIPLING = Array.from({ length: 18 }, (_, depth) => 3 ** depth);
 
-test.each(Object.entries(PROFILES))(
-  "the search of %s is never given up within its own time",
-  (_, recorded) => {
-    for (const seconds of [20, 100, 1000]) {
-      const levels = recorded.map((width) => (width * seconds * 200_000) / sum(recorded));
-      // The first levels of a small model say nothing about those of a large one.
-      const ends = [...levels.keys()].filter((depth) => sum(recorded.slice(0, depth + 1)) > 300);
-      const reports = ends.map((depth) => after(levels.slice(0, depth + 1), 200_000));
-      expect(reports.every((progress) => mayEnd(progress, seconds, MEMORY))).toBe(true);
-    }
-  },
-);
-
-test("a search whose levels keep tripling is given up for lack of time or memory", () => {
-  const [early, late] = [15, 18].map((count) => after(TRIPLING.slice(0, count)));
-  expect([mayEnd(early, 3600, MEMORY), mayEnd(early, 60, MEMORY)]).toEqual([true, false]);
-  expect(mayEnd(late, Infinity, MEMORY)).toBe(false);
+test.each(Object.entries(PROFILES))("the search of %s never gives way if it has a third of the limit", (_, recorded) => {
+  const levels = recorded.map((width) => (width * TOO_MANY_STATES) / 3 / sum(recorded));
+  // The first levels of a small model say nothing about those of a large one.
+  const first = recorded.findIndex((_, depth) => sum(recorded.slice(0, depth + 1)) > 300);
+  expect(statesAtForecast(levels.slice(Math.max(0, first - 6)), TOO_MANY_STATES)).toBeNull();
 });
 
-test("a search is large only after some work, and a time limit makes it so sooner", () => {
-  const [small, large] = [12, 15].map((count) => after(TRIPLING.slice(0, count)));
-  expect([isLarge(small, null), isLarge(small, 8), isLarge(large, null)]).toEqual([false, true, true]);
+test("a search whose levels keep tripling gives way at one level, however late its progress arrives", () => {
+  const counts = [12, 14, 15, 18].map((count) => statesAtForecast(TRIPLING.slice(0, count), TOO_MANY_STATES));
+  expect(counts).toEqual([null, ...Array(3).fill(sum(TRIPLING.slice(0, 13)))]);
 });
 
-test("in a search of sets, only the queue counts as work to come", () => {
-  expect(growthLeft({ ...after([1]), countsSets: true, distinct: 40_000, queued: 30_000 })).toBe(4);
+test("a search stays large when its levels shrink again", () => {
+  const rising = TRIPLING.slice(0, 12);
+  const all = [rising.slice(0, -1), rising, [...rising, 5, 1]];
+  expect(all.map((levels) => isLarge(after(levels)))).toEqual([false, true, true]);
+});
+
+test("a search of sets is large by their number", () => {
+  expect([900, 40_000].map((distinct) => isLarge({ levels: [], distinct, countsSets: true }))).toEqual([false, true]);
 });
