@@ -100,6 +100,17 @@ test("a property that reads the bound can still be violated", () => {
   expect(run(spec(early), "--set maxTerm=any").code).toBe(EXIT.invariant);
 });
 
+test("the name and the meaning of a parameter do not decide whether it may be any", () => {
+  const reworded = spec(IN_RANGE).replaceAll("maxTerm", "top").replace("the highest term", "a number");
+  expect(run(reworded, "--set top=any").code).toBe(EXIT.stopped);
+  const unbounded = spec(IN_RANGE.replace("terms.limit", "p.maxTerm")).replace(
+    '"terms", p.maxTerm',
+    '"terms", 2',
+  );
+  const { code, text } = run(unbounded, "--set maxTerm=any");
+  expect([code, text]).toEqual([EXIT.option, expect.stringContaining("it sets no m.bound or m.limit")]);
+});
+
 test("a property that counts up to the bound is refused", () => {
   const loop = 'm.invariant("All", () => { for (let term = 0; term < terms.limit; term++); return true; });';
   const { code, text } = run(spec(loop), "--set maxTerm=any");
