@@ -112,7 +112,8 @@ class Look {
     const withLimits = rising.filter((one) => !isIds(one)).flatMap((one) => this.#first(raised(one)));
     const withIds = rising.filter(isIds).flatMap((one) => this.#first(raised(one)));
     const joinable = await this.#read([...withFaults, ...withLimits]);
-    const together = joinable.length > 1 && this.#isWorthJoining() ? [this.#look(joinable.flat(), WORK.first)] : [];
+    const together =
+      joinable.length > 1 && this.#isWorthJoining() ? [this.#look(joinable.flat(), WORK.first)] : [];
     await this.#read(withIds);
     await this.#read(together, true);
     if (this.#hasFailed) return this.#rows;
@@ -128,7 +129,9 @@ class Look {
 
   #isWorthJoining(): boolean {
     const rows = this.#rows.filter(isSearched);
-    const wakesAction = rows.some((row) => enabledIn(row).some((name) => !enabledIn(this.#main).includes(name)));
+    const wakesAction = rows.some((row) =>
+      enabledIn(row).some((name) => !enabledIn(this.#main).includes(name)),
+    );
     return !this.#hasFailed && (wakesAction || rows.every(({ work }) => work <= SMALL_ROW_WORK));
   }
 
@@ -176,7 +179,8 @@ class Look {
       const options = rowOptions(this.#main.options, "support", given, changesOf({ [name]: amount }, [name]));
       return this.#unlessInDoubt(await this.#runner.attempt({ role: "fault", name, options, workMax }));
     };
-    const mayRepeat = REPEATABLE.includes(name) && countOf(this.#main) <= TINY_STATES && !this.#main.result.reduce;
+    const mayRepeat =
+      REPEATABLE.includes(name) && countOf(this.#main) <= TINY_STATES && !this.#main.result.reduce;
     if (!mayRepeat) return search(1);
     const any = await search(ANY, STATES_FACTOR_OF_ONE * countOf(this.#main) + 1);
     if (holds(any) && !(any as SearchedRow).claimsNothing) return any;

@@ -13,10 +13,17 @@ const NODES = { name: "nodes", role: "cluster", value: 3, step: 1, limits: [] };
 
 describe("the entries of checks", () => {
   const planned = (command, ...entries) => {
-    const asked = checkOptions(command, "command");
+    const asked = checkOptions(command, "program");
     const defaults = { nodes: 5, terms: 2, bug: false };
-    const checks = entries.map((entry) => ({ entry, values: { ...defaults, ...entry.parameters, ...entry.faults } }));
-    const run = { ...recordedRow({}).run, parameters: { ...defaults, ...valuesOf(asked.parameters) }, checks };
+    const checks = entries.map((entry) => ({
+      entry,
+      values: { ...defaults, ...entry.parameters, ...entry.faults },
+    }));
+    const run = {
+      ...recordedRow({}).run,
+      parameters: { ...defaults, ...valuesOf(asked.parameters) },
+      checks,
+    };
     return planOf(asked, run).map(({ row }) => row);
   };
   const words = (rows) => rows.map((row) => (row.options ? wordsOf(row) : "skipped"));
@@ -51,7 +58,11 @@ describe("after a pass", () => {
   async function searched(profile, results = {}, { command = {}, entries = [], main = {} } = {}) {
     const source = sourceOf(command, profile, results);
     const rows = await searchLarger(source, recordedRow({ options: source.asked, ...main }), entries);
-    return { begun: source.begun.map(wordsOf), limits: source.begun.map(({ workMax }) => workMax), rows: rows.map(wordsOf) };
+    return {
+      begun: source.begun.map(wordsOf),
+      limits: source.begun.map(({ workMax }) => workMax),
+      rows: rows.map(wordsOf),
+    };
   }
   const PROFILE = { impliedFaults: ["restart"], resizings: [bound("terms"), NODES] };
 
@@ -82,7 +93,8 @@ describe("after a pass", () => {
   });
 
   test("an entry takes the place of a row only if it has that fault or a higher value, in the same protocol", async () => {
-    const rowsWith = async (parameters) => (await searched(PROFILE, {}, { entries: [recordedRow({ parameters })] })).rows;
+    const rowsWith = async (parameters) =>
+      (await searched(PROFILE, {}, { entries: [recordedRow({ parameters })] })).rows;
     expect(await rowsWith({ restart: 1, nodes: 5, terms: 1 })).toEqual(["larger terms=3"]);
     expect(await rowsWith({ restart: 1, nodes: 5, preVote: true })).toHaveLength(4);
   });
@@ -92,14 +104,17 @@ describe("after a pass", () => {
     [{ "fault restart=any": { stop: "states" } }, ["fault restart=1"]],
     [{ "fault restart=any": { fails: true }, "fault restart=1": { fails: true } }, ["fault restart=1"]],
     [{ "fault restart=any": { fails: true } }, ["fault restart=any"]],
-  ])("a tiny model gets any number of restarts unless that has more states: %j", async (results, expected) => {
-    const profile = { impliedFaults: ["restart"], resizings: [] };
-    expect((await searched(profile, results, { main: { states: 20 } })).rows).toEqual(expected);
-  });
+  ])(
+    "a tiny model gets any number of restarts unless that has more states: %j",
+    async (results, expected) => {
+      const profile = { impliedFaults: ["restart"], resizings: [] };
+      expect((await searched(profile, results, { main: { states: 20 } })).rows).toEqual(expected);
+    },
+  );
 });
 
 describe("an action that the main size never enables", () => {
-  const asked = checkOptions({}, "command");
+  const asked = checkOptions({}, "program");
   const main = recordedRow({ idle: ["Recover"] });
   const settledBy = (other) => sizesOf([main, other], main, asked).settled;
 
@@ -112,17 +127,25 @@ describe("an action that the main size never enables", () => {
 
   test("gets one full check, of the first size in which it runs", async () => {
     const source = sourceOf({}, {}, {});
-    const withFault = (name, idle) => recordedRow({ role: "fault", idle, options: checkOptions({ faults: { [name]: 1 }, deadlock: false }, "command") });
+    const withFault = (name, idle) =>
+      recordedRow({
+        role: "fault",
+        idle,
+        options: checkOptions({ faults: { [name]: 1 }, deadlock: false }, "program"),
+      });
     const rows = [main, withFault("pause", ["Recover"]), withFault("restart", []), withFault("crash", [])];
     const added = await searchForEvidence(source, main, rows);
-    expect(added.map((row) => [wordsOf(row), row.options.search.deadlock])).toEqual([["omitted restart=1", true]]);
+    expect(added.map((row) => [wordsOf(row), row.options.search.deadlock])).toEqual([
+      ["omitted restart=1", true],
+    ]);
   });
 });
 
 test("a row covers the deadlocks of another only if it has its faults", () => {
   const main = recordedRow({});
   const lossy = recordedRow({ role: "declared", parameters: { restart: 1 }, checksDeadlocks: false });
-  const doubtsWith = (...more) => sizesOf([main, lossy, ...more], main, main.options).doubts.map(({ name }) => name);
+  const doubtsWith = (...more) =>
+    sizesOf([main, lossy, ...more], main, main.options).doubts.map(({ name }) => name);
   expect(doubtsWith()).toEqual(["deadlocks"]);
   expect(doubtsWith(recordedRow({ role: "omitted", parameters: { nodes: 2, restart: 1 } }))).toEqual([]);
 });

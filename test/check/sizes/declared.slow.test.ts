@@ -19,7 +19,7 @@ test.each(["1", "2"])("the first failure in the declared order decides (%s worke
   writeSpec({ fields: CHECKS, safe: "!p.bug || (sum < 3 && busy < 3)" });
   const { report, rows, code } = rowsOf("--set", "bug=true", "--workers", workers);
   expect([code, rows]).toEqual([12, ["violated nodes=2, steps=3"]]);
-  expect(report.command).toBe("npx dscheck sized.ts --set nodes=2 --set steps=3 --set bug=true --one-model");
+  expect(report.command).toBe("npx dscheck sized.ts --set bug=true --set nodes=2 --set steps=3 --one-model");
   expect(report.summary!.at(-1)!.text[1]).toBe(
     `This result is for the spec's check "long" with nodes=2, steps=3.`,
   );
@@ -43,12 +43,35 @@ test("--nodes skips the entries with more nodes, and says so", () => {
 
 test("an entry that equals the main size is searched once, in its place", () => {
   writeSpec({ fields: "checks: [{ parameters: { nodes: 3 } }, { parameters: { steps: 3 } }]," });
-  expect(rowsOf().report.sizes!.map(({ role }) => role)).toEqual(["main", "declared"]);
+  expect(rowsOf().report.sizes!.map(({ role }) => role)).toEqual(["main", "declared", "larger"]);
 });
 
-test("a command that names a bound ignores the entries, and looks beyond its size", () => {
-  writeSpec({ fields: CHECKS });
-  expect(rowsOf("--set", "steps=1").report.sizes!.map(({ role }) => role)).toEqual(["main", "larger"]);
+test("the command's values fill in what an entry leaves open", () => {
+  writeSpec({ fields: "checks: [{ parameters: { nodes: 4 } }, { parameters: { steps: 3 } }]," });
+  expect(rowsOf("--set", "steps=1").report.sizes!.map(({ parameters }) => parameters)).toMatchObject([
+    { nodes: 4, steps: 1 },
+    { nodes: 3, steps: 3 },
+    { nodes: 3, steps: 1 },
+  ]);
+});
+
+test("an entry takes away neither an implied fault nor a larger size that it lacks", () => {
+  const fields = "checks: [{ parameters: { nodes: 4 } }],";
+  writeSpec({ fields, safe: "sum < 3" });
+  expect(rowsOf().rows.at(-1)).toBe("violated nodes=3, steps=3");
+  const model = 'm.stepProperty("Stays", { i: nodes }, (s, t, { i }) => !s.get(done, i) || t.get(done, i));';
+  writeSpec({ fields, model, persistent: true });
+  expect(rowsOf().rows.at(-1)).toBe("violated nodes=3, restart=1");
+});
+
+test("an entry with maxStates claims nothing, and the verdict names it", () => {
+  const fields = "checks: [{ parameters: { nodes: 4, steps: 3 }, maxStates: 5 }],";
+  writeSpec({ fields, safe: "sum + busy < 7" });
+  const { code, rows, report } = rowsOf();
+  expect([code, rows]).toEqual([0, ["nothing-found nodes=4, steps=3", "holds nodes=3"]]);
+  expect(report.summary!.at(-1)!.text).toContain("Not searched to the end: nodes=4, steps=3.");
+  writeSpec({ fields: fields.replace("5", "50"), safe: "sum + busy < 7" });
+  expect(rowsOf()).toMatchObject({ code: 12, rows: ["violated nodes=4, steps=3"] });
 });
 
 test("an action, a premise and a goal need only one row in which they occur", () => {
@@ -90,11 +113,12 @@ test("the command's selection of properties applies to each entry", () => {
     safe: "sum < 3",
     model,
   });
-  expect(rowsOf("--skip-property", "Safe")).toMatchObject({ code: 0, rows: { length: 3 } });
+  expect(rowsOf("--skip-property", "Safe")).toMatchObject({ code: 0, rows: { length: 4 } });
   expect(rowsOf("--property", "Other").rows).toEqual([
     "holds nodes=3, steps=3",
     "holds nodes=3",
     "holds nodes=3",
+    "nothing-found nodes=4",
   ]);
 });
 
@@ -140,18 +164,6 @@ test("an entry is skipped only if the spec refuses it because of the command's v
   expect(plain("--only", "safety").code).toBe(150);
 });
 
-test("any other number that the command names may fit only the main size, so the entries do not get it", () => {
-  writeSpec({
-    fields: CHECKS,
-    parameters: 'f: integer({ default: 0, meaning: "traitors" }),',
-    safe: "p.nodes > 3 * p.f",
-  });
-  expect(rowsOf("--nodes", "4", "--set", "f=1")).toMatchObject({
-    code: 0,
-    rows: ["holds nodes=4, f=1", "holds nodes=4, steps=3"],
-  });
-});
-
 test('a row with a number settles the doubt that "any" may differ from a number', () => {
   writeSpec({
     parameters: 'rot: faultBudget({ default: 1, meaning: "lost counts" }),',
@@ -160,7 +172,7 @@ test('a row with a number settles the doubt that "any" may differ from a number'
     fields: 'checks: [{ parameters: { rot: "any" } }],',
   });
   expect(rowsOf("--set", "rot=any", "--one-model").report).toMatchObject({ notes: [{ id: "any:rot" }] });
-  expect(rowsOf()).toMatchObject({ code: 0, rows: { length: 2 } });
+  expect(rowsOf()).toMatchObject({ code: 0, rows: { 0: "holds nodes=3, rot=any" } });
 });
 
 test("--only guarantees selects the same properties of an entry as a --property for each", () => {

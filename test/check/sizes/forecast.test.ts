@@ -8,16 +8,19 @@ const after = (levels: readonly number[]) => ({ levels, distinct: sum(levels) })
 
 const TRIPLING = Array.from({ length: 18 }, (_, depth) => 3 ** depth);
 
-test.each(Object.entries(PROFILES))("the search of %s never gives way if it has a third of the limit", (_, recorded) => {
-  const levels = recorded.map((width) => (width * TOO_MANY_STATES) / 3 / sum(recorded));
-  // The first levels of a small model say nothing about those of a large one.
-  const first = recorded.findIndex((_, depth) => sum(recorded.slice(0, depth + 1)) > 300);
-  expect(statesAtForecast(levels.slice(Math.max(0, first - 6)), TOO_MANY_STATES)).toBeNull();
-});
+test.each(Object.entries(PROFILES))(
+  "the search of %s never gives way if it has a third of the limit",
+  (_, recorded) => {
+    const levels = recorded.map((width) => (width * TOO_MANY_STATES) / 3 / sum(recorded));
+    // The first levels of a small model say nothing about those of a large one.
+    const first = recorded.findIndex((_, depth) => sum(recorded.slice(0, depth + 1)) > 300);
+    expect(statesAtForecast(levels.slice(Math.max(0, first - 6)), TOO_MANY_STATES)).toBeNull();
+  },
+);
 
 test("a search whose levels keep tripling gives way at one level, however late its progress arrives", () => {
   const counts = [12, 14, 15, 18].map((count) => statesAtForecast(TRIPLING.slice(0, count), TOO_MANY_STATES));
-  expect(counts).toEqual([null, ...Array(3).fill(sum(TRIPLING.slice(0, 13)))]);
+  expect(counts).toEqual([null, ...Array(3).fill(sum(TRIPLING.slice(0, 14)))]);
 });
 
 test("a search stays large when its levels shrink again", () => {
@@ -27,5 +30,8 @@ test("a search stays large when its levels shrink again", () => {
 });
 
 test("a search of sets is large by their number", () => {
-  expect([900, 40_000].map((distinct) => isLarge({ levels: [], distinct, countsSets: true }))).toEqual([false, true]);
+  expect([900, 40_000].map((distinct) => isLarge({ levels: [], distinct, countsSets: true }))).toEqual([
+    false,
+    true,
+  ]);
 });

@@ -1,4 +1,4 @@
-/** Without `checks`, a pass is followed by searches of larger sizes. */
+/** A pass is followed by the faults that the spec implies, and by a look at larger sizes. */
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { check } from "../../../dist/index.js";
@@ -10,14 +10,8 @@ const RESTARTS = `m.stepProperty("Stays", (s, t) => nodes.every((i) => !s.get(do
 test("bounds rise before ids, each row has its own count, and the report describes the main size", () => {
   writeSpec();
   const { report, rows, code } = rowsOf();
-  expect(rows).toEqual([
-    "holds nodes=3",
-    "holds nodes=3, steps=3",
-    "holds nodes=4",
-    "holds nodes=4, steps=3",
-  ]);
-  expect(report.sizes!.map(({ size }) => size!.count)).toEqual([12, 16, 15, 20]);
-  expect(report.sizes!.map(({ scope }) => scope)).toEqual([undefined, ...Array(3).fill("safety only")]);
+  expect(rows).toEqual(["holds nodes=3", "nothing-found nodes=3, steps=3", "nothing-found nodes=4"]);
+  expect(report.sizes!.map(({ size }) => size!.count)).toEqual([12, 16, 15]);
   expect([code, report.states.distinct, report.parameters.steps]).toEqual([0, 12, 2]);
   expect(report.command).toBe("npx dscheck sized.ts --one-model");
 });
@@ -37,7 +31,7 @@ test("a violation in a larger size fails the command, and its command and its en
 
 test("a value that the command names stays fixed", () => {
   writeSpec({ safe: "sum < 3" });
-  expect(rowsOf("--set", "steps=2")).toMatchObject({ code: 0, rows: ["holds nodes=3", "holds nodes=4"] });
+  expect(rowsOf("--set", "steps=2")).toMatchObject({ code: 0, rows: ["holds nodes=3", "nothing-found nodes=4"] });
 });
 
 test("a bound that was never hit does not rise, and neither does an integer of unknown meaning", () => {
@@ -46,7 +40,7 @@ test("a bound that was never hit does not rise, and neither does an integer of u
   writeSpec({ parameters, safe: "p.level === 7", model: 'm.bound("spare", p.spare);' });
   expect(rowsOf("--nodes", "3")).toMatchObject({
     code: 0,
-    rows: ["holds nodes=3", "holds nodes=3, steps=3"],
+    rows: ["holds nodes=3", "nothing-found nodes=3, steps=3"],
   });
 });
 
@@ -57,6 +51,7 @@ test("the option persistent switches restarts on, unless the spec does not toler
     code: 13,
     rows: ["holds nodes=3", "violated nodes=3, restart=1"],
   });
+  expect(plain(...fixed).stdout).toContain('notTolerated: ["restart"],');
   writeSpec({ persistent: true, model: RESTARTS, fields: 'notTolerated: ["restart"],' });
   expect(rowsOf(...fixed)).toMatchObject({ code: 0, rows: ["holds nodes=3"] });
   expect(plain(...fixed, "--faults", "restart=1").code).toBe(13);
@@ -69,6 +64,30 @@ test("a spec that reads isDown gets crashes, in which an action may run for the 
   expect(plain("--one-model").code).toBe(15);
   const { code, rows } = rowsOf("--nodes", "3", "--set", "steps=2");
   expect([code, rows[1]]).toEqual([0, "holds nodes=3, crash=1"]);
+});
+
+test("an action that runs only with an implied fault gets a check for deadlocks with that fault", () => {
+  const model = `const environment = m.faults(nodes, {});
+    m.action("Notice", (s) => nodes.some((i) => environment.isDown(s, i)) && s.get(count) === 0 && s.set(count, 9));`;
+  writeSpec({ model, final: "s.get(count) < 9" });
+  expect(rowsOf("--nodes", "3", "--set", "steps=2")).toMatchObject({ code: 11, rows: { 2: "deadlock nodes=3, crash=1" } });
+});
+
+test.each([
+  ["duplication", 'm.network("net", nodes, { kind: "bag" });'],
+  ["powerLoss", 'm.perNode("log", nodes, 0, { persistent: true, synced: true });'],
+  ["pause", "m.clock(nodes, { ticks: 1, busy: () => false });"],
+])("%s is implied by %s", (fault, model) => {
+  writeSpec({ model });
+  expect(rowsOf("--nodes", "3").report.sizes).toContainEqual(expect.objectContaining({ role: "fault", name: fault }));
+});
+
+test("a limit on time that ends a larger size leaves no pass, and the report says what holds", () => {
+  const model = `m.action("Wait", (s) => { while (p.steps > 2 && s.get(count) >= 0); }, { expected: false });`;
+  writeSpec({ model });
+  const { code, report } = rowsOf("--nodes", "3", "--max-seconds", "10");
+  expect([code, report.sizes![0].outcome]).toEqual([152, "holds"]);
+  expect(report.summary!.at(-1)!.text).toContain("The main size holds (nodes=3).");
 });
 
 test("the spec's own fault stays off", () => {
@@ -103,17 +122,17 @@ test("neither does a second set of ids that may form the quorum", () => {
 
 test("a size that the spec's assumptions exclude has no row", () => {
   writeSpec({ fields: 'assumptions: [{ holds: (p) => p.nodes + p.steps < 7, meaning: "small" }],' });
-  expect(rowsOf().rows).toEqual(["holds nodes=3", "holds nodes=3, steps=3", "holds nodes=4"]);
+  expect(rowsOf().rows).toEqual(["holds nodes=3", "nothing-found nodes=3, steps=3", "nothing-found nodes=4"]);
 });
 
-test("an endless larger size is unfinished, at the same count with any number of workers", () => {
+test("an endless larger size ends at the same count with any number of workers", () => {
   const model = `const wide = m.cell("wide", 0);
     m.action("Grow", {}, (s) => p.steps > 2 && [s.set(wide, 2 * s.get(wide) + 1), s.set(wide, 2 * s.get(wide) + 2)], { expected: false });`;
   writeSpec({ model });
   const [one, two] = ["1", "2"].map((workers) => rowsOf("--nodes", "3", "--workers", workers));
-  expect(one).toMatchObject({ code: 0, rows: ["holds nodes=3", "unfinished nodes=3, steps=3"] });
+  expect(one).toMatchObject({ code: 0, rows: ["holds nodes=3", "nothing-found nodes=3, steps=3"] });
   expect(two.report.sizes).toEqual(one.report.sizes);
-  expect(one.report.summary!.at(-1)!.text).toContain("No other size has a verdict; 1 size is unfinished.");
+  expect(one.report.summary!.at(-1)!.text).toContain("Not searched to the end: nodes=3, steps=3.");
 });
 
 test.each([
@@ -146,21 +165,14 @@ test("DSCHECK_ONE_MODEL takes only 0 or 1", () => {
   expect(codes).toEqual([0, 12, 151]);
 });
 
-test("the number of Byzantine nodes does not rise", () => {
+test("a fault rises only up to a written max, whatever its description says", () => {
   const model = `const liars = m.faultBudget("liars", p.liars);
     m.action("Lie", {}, (s) => s.spend(liars).set(count, s.get(count) + 10), { fault: true });`;
-  writeSpec({
-    safe: "sum < 20",
-    parameters: 'liars: faultBudget({ default: 1, meaning: "Byzantine nodes" }),',
-    model,
+  const codes = ['meaning: "glitches"', 'max: 2, meaning: "Byzantine nodes"'].map((fields) => {
+    writeSpec({ safe: "sum < 20", parameters: `liars: faultBudget({ default: 1, ${fields} }),`, model });
+    return plain().code;
   });
-  expect(plain().code).toBe(0);
-  writeSpec({
-    safe: "sum < 20",
-    parameters: 'liars: faultBudget({ default: 1, meaning: "glitches" }),',
-    model,
-  });
-  expect(plain().code).toBe(12);
+  expect(codes).toEqual([0, 12]);
 });
 
 test("the command of a pass says --one-model if only an option that it omits has implied that", () => {

@@ -126,7 +126,7 @@ test("a row of another variant of the protocol covers nothing", () => {
   expect(rowsOf("pings.ts").report).toMatchObject({ exitCode: 11, parameters: { fast: true } });
 });
 
-test("a fault that may take a node away is off in a size with fewer nodes", () => {
+test("a size with fewer nodes and without a lasting fault covers nothing", () => {
   writePings({ final: "nodes.every((i) => s.get(phase, i) === 2) || p.nodes > 3" });
   const { code, rows } = rowsOf(
     "pings.ts",
@@ -137,7 +137,7 @@ test("a fault that may take a node away is off in a size with fewer nodes", () =
     "--faults",
     "crash=1",
   );
-  expect([code, rows]).toEqual([0, ["holds nodes=14, crash=1", "holds nodes=2, crash=0"]]);
+  expect([code, rows]).toEqual([152, ["holds nodes=14, crash=1"]]);
 });
 
 test('a fault keeps the value "any" in a smaller size, if the spec accepts no other', () => {

@@ -7,7 +7,7 @@ const ACTIONS = ["Vote", "Recover"];
 
 /** The model has 3 nodes, a bound `terms` that is hit, a bound `spare` that is not, and one invariant. */
 export function recordedRow({
-  options = checkOptions({}, "command"),
+  options = checkOptions({}, "program"),
   parameters: given = valuesOf(options.parameters),
   states = 1000,
   stop,
@@ -31,9 +31,15 @@ export function recordedRow({
   const result = {
     verdict: "holds-within",
     states: { distinct: states, generated: states, queued: stop ? 1 : 0 },
-    bounds: [{ name: "terms", kind: "bound", limit: 2, hit: true }, { name: "spare", kind: "bound", limit: 2 }, ...faults],
+    bounds: [
+      { name: "terms", kind: "bound", limit: 2, hit: true },
+      { name: "spare", kind: "bound", limit: 2 },
+      ...faults,
+    ],
     properties: [{ ...properties[0], verdict: fails ? "violated" : "holds" }],
-    coverage: { actions: Object.fromEntries(ACTIONS.map((name) => [name, { enabled: idle.includes(name) ? 0 : 1 }])) },
+    coverage: {
+      actions: Object.fromEntries(ACTIONS.map((name) => [name, { enabled: idle.includes(name) ? 0 : 1 }])),
+    },
     violations: fails ? [{ kind: "invariant", property: "Safe", trace: [] }] : [],
     stopped: stop ? { by: stop } : null,
     failure: error ? { kind: error } : null,
@@ -52,7 +58,7 @@ export function sourceOf(command, profile, results) {
   const begun = [];
   return {
     begun,
-    asked: { ...checkOptions(command, "command"), sizes: "several" },
+    asked: { ...checkOptions(command, "program"), sizes: "several" },
     profileOf: async () => profile,
     announce: () => {},
     attempt: async (row) => {

@@ -14,6 +14,8 @@ interface Parts {
   readonly parameters?: string;
   readonly model?: string;
   readonly persistent?: boolean;
+  /** The test of m.final. */
+  readonly final?: string;
 }
 
 /** Each node works once, and a counter rises to `steps`. With the defaults it has 3 * 4 states. */
@@ -23,6 +25,7 @@ export function writeSpec({
   parameters = "",
   model = "",
   persistent,
+  final = "true",
 }: Parts = {}) {
   scratch.write(
     "sized.ts",
@@ -47,7 +50,7 @@ export default defineSpec({
       const [sum, busy] = [s.get(count), nodes.count((i) => s.get(done, i))];
       return sum + busy >= 0 && (${safe});
     });
-    m.final("Done", () => true);
+    m.final("Done", (s) => ${final});
     ${model}
   },
 });`,

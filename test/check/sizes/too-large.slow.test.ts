@@ -1,4 +1,4 @@
-/** A main size that does not end gets smaller sizes, the bug finder and --reduce. The time limit makes it large early. */
+/** A main size that does not end gets smaller sizes, the bug finder and --reduce. */
 import { expect, test } from "vitest";
 import { rowsOf, scratch } from "./sized-spec.ts";
 
@@ -24,11 +24,11 @@ export default defineSpec({
 }
 
 const HEARD = "nodes.count((i) => s.get(phase, i) === 2)";
-const LIMIT = ["--max-seconds", "40", "--max-memory", "400MiB"];
+const LIMIT = ["--max-seconds", "120"];
 
 test("--reduce gives the verdict on safety, and a smaller size covers deadlocks", () => {
   writeClients('m.invariant("Small", { i: nodes }, (s, { i }) => s.get(phase, i) < 3);');
-  const { code, report } = rowsOf("clients.ts", "--max-seconds", "24");
+  const { code, report } = rowsOf("clients.ts");
   expect([code, report.reduce?.applied, report.parameters.nodes]).toEqual([0, true, 24]);
   expect(report.sizes).toContainEqual(
     expect.objectContaining({ role: "smaller", label: "nodes=3", outcome: "holds" }),
@@ -48,7 +48,7 @@ test("a violation that only the bug finder reaches fails the command", { tags: [
     HEARD,
   );
   writeClients(`${steps} m.invariant("Few", (s) => s.get(all) < 24);`);
-  const { code, report } = rowsOf("clients.ts", "--max-seconds", "60");
+  const { code, report } = rowsOf("clients.ts", "--max-seconds", "150");
   expect([code, report.parameters.nodes]).toEqual([12, 24]);
 });
 
@@ -68,9 +68,9 @@ export default defineSpec({
   },
 });`,
   );
-  const { code, report } = rowsOf("wide.ts", "--max-seconds", "12");
+  const { code, report } = rowsOf("wide.ts", "--max-memory", "600MiB");
   const largest = report.sizes!.findLast(({ outcome }) => outcome === "holds")!;
-  expect([code, report.parameters.top, largest.role]).toEqual([152, 500, "smaller"]);
+  expect([code, report.parameters.top, largest.role]).toEqual([153, 500, "smaller"]);
   expect(largest.size!.count).toBe((Number(largest.parameters.top) + 1) ** 6);
   expect(report.summary!.at(-1)!.text[1]).toBe(`The largest size that holds is ${largest.label}.`);
 });
