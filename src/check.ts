@@ -15,6 +15,7 @@ export type { CheckOptions, CheckReport };
 /**
  * Checks the spec in a file, and resolves to the same report that the command writes as JSON. Rejects if the spec
  * cannot be loaded or an option or parameter is wrong; the error's `code` is the command's exit code.
+ * It searches several sizes, unless it is given a number or `oneModel: true`.
  * @example
  * import { check } from "dscheck";
  * import { expect, test } from "vitest";
@@ -38,7 +39,7 @@ export async function check(specFileOrUrl: string | URL, options: CheckOptions =
  * import { test } from "vitest";
  *
  * test("the lock has at most one holder", async () => {
- *   await assertHolds(new URL("./lock.ts", import.meta.url), { nodes: 4 });
+ *   await assertHolds(new URL("./lock.ts", import.meta.url));
  * }, 60_000);
  */
 export async function assertHolds(

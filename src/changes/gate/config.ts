@@ -19,16 +19,13 @@ import type { TypesMode } from "../../report/type-check.ts";
 export interface CheckConfig
   extends Pick<CheckOptions, "symmetry" | "deadlock" | "properties" | "continue" | "audit" | "split">,
     Pick<CheckOptions, "simulate" | "seed" | "vary" | "requireProgress" | "known" | "skipIdle" | "reduce">,
-    Pick<CheckOptions, "trustView" | "trustSymmetry" | "maxDepth" | "maxMemory" | "types">,
+    Pick<CheckOptions, "trustView" | "trustSymmetry" | "maxDepth" | "maxMemory" | "types" | "oneModel">,
     Pick<CheckOptions, "strict" | "allowNotes" | "messageFields" | "skipProperties" | "only"> {
   /** A short, unique name such as "restart", for reports and `dscheck ci NAME`. Default: the spec's path and the options. */
   readonly name?: string;
   /** The path of the spec, relative to the configuration file. */
   readonly spec: string;
-  /**
-   * Also runs each entry of the spec's `checks`, as a check of its own. Parameters, faults, limits and policies apply to
-   * each, but `parameters.nodes` sets only the main size. A field for one model, such as `counts`, is refused.
-   */
+  /** Another name for `oneModel: false`. */
   readonly sizes?: "all";
   /** TLA+ only: the `.cfg` file, relative to the configuration file. By default `Foo.tla` uses `Foo.cfg`. */
   readonly config?: string;
@@ -47,7 +44,7 @@ export interface CheckConfig
    * A simulation expects "nothing-found" by default, or else "violated", "violated:NAME", "deadlock" or "no-progress".
    */
   readonly expect?: string;
-  /** The exact counts that the search must produce. Any difference fails the check. Not with `reduce` or `simulate`. */
+  /** The exact counts that the search must produce. Any difference fails the check. They imply `oneModel`. Not with `reduce` or `simulate`. */
   readonly counts?: ExpectedCounts;
   /**
    * Exceptions to the coverage rule, which fails if an action is never enabled, or a property is vacuous, in all checks.

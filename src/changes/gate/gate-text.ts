@@ -3,12 +3,13 @@
 import { duration, hang } from "../../base/text/layout.ts";
 import { logLine } from "../../base/text/printable.ts";
 import { assumedInWords } from "../../report/assumptions.ts";
-import { type ConclusionKind, conclusionOf } from "../../report/conclusion.ts";
+import { type ConclusionKind, conclusionOf, judgementOf } from "../../report/conclusion.ts";
 import { storedInWords } from "../../report/counts.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { notesInWords, type ReportedNote } from "../../report/notes.ts";
 import { causesInWords } from "../../report/text/findings.ts";
 import { resizedInWords, toleratedInWords, walksInWords } from "../../report/text/simulation-text.ts";
+import { sizesInWords } from "../../report/text/sizes-text.ts";
 import type { Paint } from "../../report/text/style.ts";
 import { originOf } from "../../report/text/trace-origin.ts";
 import { violationLines } from "../../report/text/trace-text.ts";
@@ -129,12 +130,17 @@ function detailsInWords({ input, changed, caveats = [] }: CiRow): string[] {
   const { assumed } = conclusionOf(input.run, input.result);
   return [
     ...resizedInWords(input.run, input.result),
+    ...otherSizesInWords(input),
     // Beside a counterexample, it does not matter what else was checked.
     ...(input.result.violations.length > 0 ? [] : skippingInWords(input)),
     ...caveats,
     ...assumedInWords(assumed),
     ...since,
   ];
+}
+
+export function otherSizesInWords({ run, result }: ReportInput): string[] {
+  return run.sizes === undefined ? [] : sizesInWords(run.sizes, judgementOf(result).isPass);
 }
 
 function warningLines({ input, unusedAllowances, place, fellBack }: CiRow): string[] {
@@ -278,6 +284,7 @@ export function ciReport(rows: readonly CiRow[], files: readonly WrittenFile[], 
       verdict: row.input?.report.verdict ?? null,
       conclusion: row.isScenario ? undefined : row.input?.report.conclusion,
       states: row.input?.result.states ?? null,
+      sizes: row.input?.run.sizes?.rows,
       reduce: row.input?.result.reduce,
       simulation: row.input?.result.simulation,
       error: row.input?.report.error ?? null,

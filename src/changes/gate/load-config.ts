@@ -17,8 +17,9 @@ import { inheritedIn } from "../../check/options/inherited.ts";
 import { optionFeatures } from "../../check/options/option-features.ts";
 import { optionWords } from "../../check/options/option-words.ts";
 import { checkOptions } from "../../check/options/options.ts";
+import { withSizes } from "../../check/options/several-sizes.ts";
 import { show } from "../../check/options/shapes.ts";
-import { foundFiles, mapFiles } from "../../check/options/tla-files.ts";
+import { foundFiles, isTla, mapFiles } from "../../check/options/tla-files.ts";
 import { typeRequest } from "../../check/types/type-request.ts";
 import type { Place } from "../../engine/step/trace.ts";
 import type { TypesMode } from "../../report/type-check.ts";
@@ -27,9 +28,8 @@ import { type CheckConfig, type CiReport, Config } from "./config.ts";
 import { type ShapedCheck, shapedConfig } from "./config-shape.ts";
 import { fallbackMistake } from "./fallback/bounded-check.ts";
 import type { CiCheck } from "./recorded-check.ts";
-import { decisiveOptions, optionsOf } from "./recorded-check.ts";
+import { asOneModel, decisiveOptions, optionsOf } from "./recorded-check.ts";
 import { NOTHING_FOUND } from "./simulation.ts";
-import { sizesMistake } from "./sizes/fields.ts";
 
 export const CONFIG_FILES = [
   "dscheck.config.ts",
@@ -50,8 +50,6 @@ export interface LoadedConfig {
   readonly directory: string;
   readonly checks: readonly CiCheck[];
   readonly scenarios: readonly CiScenario[];
-  /** The names of the sizes that `parameters.nodes` leaves out. */
-  readonly skippedSizes: readonly string[];
   readonly types: TypesMode | null;
   readonly reportDirectory: string;
   readonly reports: readonly CiReport[];
@@ -76,7 +74,7 @@ export function configFile(given: string | null): string {
   );
 }
 
-/** Loads a configuration in a separate thread, because it is a program and may never finish. `withSizes` completes it. */
+/** Loads a configuration in a separate thread, because it is a program and may never finish. */
 export function readConfig(file: string, secondsMax: number | null = null): Promise<LoadedConfig> {
   const thread = new SpecThread<typeof import("./load-config.ts")>(
     new URL("./load-config.js", import.meta.url),
@@ -133,30 +131,33 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
     directory,
     checks: read,
     scenarios: scenariosOf(scenarios, read.length, source),
-    skippedSizes: [],
     types,
     reportDirectory: resolve(directory, reportDirectory),
     reports,
   };
 
   function checkOf(
-    check: ShapedCheck & { readonly [K in keyof CheckConfig]?: unknown },
+    { sizes, ...written }: ShapedCheck & { readonly [K in keyof CheckConfig]?: unknown },
     index: number,
   ): CiCheck {
+    const check = sizes === undefined ? written : { ...written, oneModel: false };
     const what = `checks[${index}]`;
     const { spec, parameters = {}, counts = {}, allow = {} } = check;
     const { expect = check.simulate === true ? NOTHING_FOUND : "holds" } = check;
     const path = resolve(directory, spec);
     if (!isFile(path))
       throw wrong(what, `there is no file ${displayPath(path)}; ${specRemedy(spec, directory)}`, spec);
-    const ofSizes = sizesMistake(check, path);
-    if (ofSizes !== null) throw wrong(what, ofSizes, check.name ?? spec);
+    if (sizes !== undefined && written.oneModel !== undefined)
+      throw wrong(what, '"sizes" is another name for oneModel: false; remove one', spec);
+    const ofOneModel = ["counts", "fallback"].find((field) => Reflect.get(check, field) !== undefined);
+    if (check.oneModel === false && (ofOneModel !== undefined || isTla(path)))
+      throw wrong(what, `${ofOneModel ?? "a TLA+ spec"} needs one model; remove oneModel: false`, spec);
     if (check.allow !== undefined && expect !== "holds")
       throw wrong(what, `"allow" has no effect if "expect" is ${show(expect)}; remove "allow"`, spec);
     let inherited: Pick<CiCheck, "inherited">;
     try {
       inherited = inheritedIn({ parameters, faults: check.faults, fallback: check.fallback });
-      const options = checkOptions(optionsOf({ ...check, parameters, expect }), "program");
+      const options = withSizes(checkOptions(optionsOf({ ...check, parameters, expect }), "program"));
       // This refuses the field types for a spec in another language.
       typeRequest(path, options, "off");
       // Only a reduced search may have a fallback. The spec shows later whether `any` selects that search.
@@ -185,7 +186,7 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
     if (mistake !== null) throw wrong(what, mistake, valid.name ?? spec);
     const files = mapFiles(foundFiles(path, valid, directory), displayPath);
     return {
-      ...valid,
+      ...(ofOneModel === undefined ? valid : asOneModel(valid)),
       ...inherited,
       ...(typeof strict === "boolean" && { strict: valid.strict ?? strict }),
       ...(Object.keys(files).length === 0 ? {} : { files }),
@@ -254,7 +255,8 @@ function configSource(file: string, callLine: number) {
 
 export function signatureOf(check: CheckConfig & { readonly expect: string }): string {
   const { spec, parameters = {}, faults = {}, expect } = check;
-  const { expect: _, ...options } = decisiveOptions(check);
+  // A check keeps its name and its saved search if only its further sizes change.
+  const { expect: _, oneModel, ...options } = decisiveOptions(check);
   return [
     spec,
     ...Object.entries({ ...parameters, ...faults }).map(([name, value]) => `${name}=${value}`),

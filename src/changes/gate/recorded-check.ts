@@ -11,7 +11,9 @@ import type { ConfigOption } from "../../check/options/combinations/table.ts";
 import type { InheritedName } from "../../check/options/inherited.ts";
 import { FEATURE_ROWS } from "../../check/options/option-table.ts";
 import { optionWords, parameterWords } from "../../check/options/option-words.ts";
-import type { RawOptions } from "../../check/options/options.ts";
+import { checkOptions, type RawOptions } from "../../check/options/options.ts";
+import { leavesSizeOpen, withSizes } from "../../check/options/several-sizes.ts";
+import { isTla } from "../../check/options/tla-files.ts";
 import type { Place } from "../../engine/step/trace.ts";
 import type { CheckReport } from "../../report/formats/json.ts";
 import type { CheckConfig, ExpectedCounts } from "./config.ts";
@@ -49,6 +51,17 @@ export function optionsOf(
   };
 }
 
+/** Whether a check searches several sizes of its spec. */
+export function hasSizes(check: CheckConfig): boolean {
+  return !isTla(check.spec) && withSizes(checkOptions(optionsOf(check), "program")).sizes === "several";
+}
+
+/** Adds `oneModel` to a check whose result is that of one model, unless its other fields say so already. */
+export function asOneModel<Check extends CheckConfig>(check: Check): Check {
+  const isNeeded = !isTla(check.spec) && leavesSizeOpen(checkOptions(optionsOf(check), "program"));
+  return isNeeded ? { ...check, oneModel: true } : check;
+}
+
 /** Returns the options of a check that affect its result or its exit code. */
 export function decisiveOptions(check: { readonly [K in keyof CheckConfig]?: unknown }): RawOptions {
   const rows = CONFIG_ROWS.filter(([, row]) => ["search", "ending"].includes(row.decides));
@@ -66,7 +79,9 @@ function given(check: { readonly [name: string]: unknown }, names: readonly stri
 
 /** Returns the command-line arguments that run a check. */
 export function wordsOf(file: string, check: CheckConfig, resources: Resources = {}): string[] {
-  const { set, faults, ...options } = optionsOf(check) as CheckOptions;
+  // Only the plain command searches several sizes although it names one.
+  const plain = check.oneModel === false && { expect: undefined };
+  const { set, faults, ...options } = { ...optionsOf(check), ...plain } as CheckOptions;
   const parameters = [
     ...Object.entries(set ?? {}).map(([name, value]) => ({ name, value, by: "set" }) as const),
     ...Object.entries(faults ?? {}).map(([name, value]) => ({ name, value, by: "faults" }) as const),
@@ -127,15 +142,6 @@ export interface CiCheck extends CheckConfig {
   /** The check's location for messages, such as `dscheck.config.ts:5`. */
   readonly place: string;
   readonly at: Place;
-  /** Set if the check comes from `sizes: "all"`. */
-  readonly size?: {
-    /** The name of the check in the configuration. */
-    readonly of: string;
-    /** Set for the size that the configuration describes, even if the spec lists it too. */
-    readonly isMain?: true;
-    /** Set if the spec's entry has no name. The check's name then changes with its values. */
-    readonly isUnnamed?: true;
-  };
   /** Set if the result must say which branches of the spec have run. */
   readonly recordsBranches?: true;
   /** Texts that replace files of the spec, by path. Such a check must not use the cache. */

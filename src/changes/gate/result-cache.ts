@@ -34,7 +34,7 @@ import type { ReportInput } from "../../report/formats/report-input.ts";
 import { mayReadData } from "../revisions/run-time-reads.ts";
 import type { CacheDirectory } from "./cache-directory.ts";
 import type { CiCheck } from "./recorded-check.ts";
-import { decisiveOptions } from "./recorded-check.ts";
+import { decisiveOptions, hasSizes } from "./recorded-check.ts";
 
 export interface ResultKey {
   readonly hash: string;
@@ -63,6 +63,7 @@ export async function keyOf(check: CiCheck, root: string): Promise<ResultKey | n
     parameters: Object.entries({ ...check.parameters, ...check.faults }).sort(([a], [b]) => (a < b ? -1 : 1)),
     ...(check.inherited && { inherited: check.inherited }),
     options: decisiveOptions(check),
+    hasSizes: hasSizes(check),
     ...(check.simulate && { budget: [check.maxStates, check.maxSeconds, check.maxMemory] }),
   };
   const readsData = bundled.inputs.some(mayReadData) || hasPackages(bundled.file);

@@ -10,7 +10,6 @@ import { keyedHashes } from "../../check/load/keyed-hashes.ts";
 import { concluded } from "../../check/notes/conclude.ts";
 import { allowingReduce } from "../../check/options/implied-reduce.ts";
 import { checkOptions } from "../../check/options/options.ts";
-import { withSizes } from "../../check/options/several-sizes.ts";
 import { checkApart } from "../../check/run/runner.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
@@ -23,7 +22,7 @@ import type { CiCheckpoints, SavedSearch } from "./checkpoints.ts";
 import { coverageOf } from "./coverage/coverage.ts";
 import type { CiRow } from "./gate-text.ts";
 import type { CiCheck } from "./recorded-check.ts";
-import { differencesFrom, optionsOf, wordsOf } from "./recorded-check.ts";
+import { differencesFrom, hasSizes, optionsOf, wordsOf } from "./recorded-check.ts";
 import { isCacheable, keyOf, type ResultCache, type ResultKey } from "./result-cache.ts";
 import { inputOfError, notRun } from "./rows.ts";
 import { isRepeatable, isUntimed, NOTHING_FOUND, secondsOf } from "./simulation.ts";
@@ -222,7 +221,9 @@ async function runCheck(
     // No coverage rule applies to a simulation, so its pass could be vacuous.
     const simulating = check.simulate && { neverPasses: true as const };
     const options = allowingReduce({
-      ...withSizes(given),
+      ...given,
+      // Only the main size uses the checkpoint.
+      sizes: hasSizes(check) ? "several" : "one",
       ...recording,
       ...simulating,
       ...(check.texts && { texts: check.texts, holding: null, skipsLowering: true }),

@@ -7,7 +7,7 @@ import type { ReportInput } from "../../report/formats/report-input.ts";
 import { isTemporal } from "../../report/lasso.ts";
 import { boundedCheck } from "./fallback/bounded-check.ts";
 import type { CiRow } from "./gate-text.ts";
-import { type CiCheck, optionsOf } from "./recorded-check.ts";
+import { type CiCheck, hasSizes, optionsOf } from "./recorded-check.ts";
 
 /** Whether an exhaustive check has failed without a finding, because its model is too large for its limits. */
 export function isOutgrown({ good, simulate, expect, input }: CiRow): boolean {
@@ -32,6 +32,9 @@ export function rowWithSmallerSettings(row: CiRow, check: CiCheck): CiRow {
 /** Only a TypeScript spec without a library or a refinement has several sizes. */
 function severalSizesInWords(check: CiCheck, { run }: ReportInput): string[] {
   if (run.files !== undefined || run.implementation !== undefined) return [];
+  const mainHolds = run.sizes?.rows.some(({ role, outcome }) => role === "main" && outcome === "holds");
+  if (hasSizes(check))
+    return mainHolds ? ["to search only the main size, which holds, set oneModel: true"] : [];
   const command = severalSizesCommand(run.file, checkOptions(optionsOf(check), "program"));
   return [`to find the largest size that holds, and to try --reduce, run: ${command}`];
 }

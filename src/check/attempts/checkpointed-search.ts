@@ -61,9 +61,10 @@ export async function prepareCheckpointing(check: CheckToSave): Promise<Checkpoi
     ...(options.notePolicy && { notePolicy: options.notePolicy }),
     ...((maxMemory ?? checkpointMinutes) !== undefined && { resources: { maxMemory, checkpointMinutes } }),
   };
-  if (!checkpoint.resume && switchedOff === undefined) expectNoCheckpoint(directory, about);
-  if (!checkpoint.resume && switchedOff !== undefined) {
-    // This search replaces the search that had the shortcut on.
+  // A search replaces the one that had a shortcut on. In the gate, it also replaces the one that has given way to another row.
+  const replaces = switchedOff !== undefined || checkpoint.isOptional === true;
+  if (!checkpoint.resume && !replaces) expectNoCheckpoint(directory, about);
+  if (!checkpoint.resume && replaces) {
     removeCheckpoint(own);
     prepareCheckpoint(own);
   }

@@ -14,7 +14,7 @@ import { type Counterexample, sameFailureWith } from "./same-failure.ts";
 /**
  * The failing spec with other parameters (see `repairsOf`), or another file with the options of its own check. Without a
  * `bundle`, the failing spec is bundled again. `isRepair` says that the other file differs only in the repair.
- * `varied` names the parameters that `--vary` chose for the trace. The other file gets the same values for them.
+ * `varied` names the parameters that `--vary` or another size chose for the trace. The other file gets the same values for them.
  */
 export type CorrectVersion =
   | { readonly bundle?: BundleFile; readonly holding: readonly ParameterAssignment[] }

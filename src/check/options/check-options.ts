@@ -27,7 +27,10 @@ export interface CheckOptions {
   readonly parameters?: Readonly<Record<string, number | boolean | string>>;
   /** Values of the fault budget parameters, by name. "any" allows any number of a fault. */
   readonly faults?: Readonly<Record<string, number | "any">>;
-  /** False: search several sizes, as the plain command does. By default `check()` searches only the given one. */
+  /**
+   * True: search only the given size. False: search several sizes, as the plain command does. By default, a check searches
+   * several unless it gives a number or "any" to a parameter or fault.
+   */
   readonly oneModel?: boolean;
   /** The number of worker threads for a large search (default: as many as the work pays for, up to all cores). */
   readonly workers?: number;

@@ -64,7 +64,7 @@ export async function checkAndReport(
     const raw = { ...rawOptions(given), ...hooks };
     return runCheck(given.spec!, raw, "command", started, {
       adjust: (options) => ({
-        ...withSizes(allowingReduce(adjust?.(options) ?? options)),
+        ...withSizes(allowingReduce(adjust?.(options) ?? options), options.expect === null),
         // The graph shows one model.
         ...(graphFile !== undefined && { sizes: "one" }),
         printsText: hasText(json, targets),

@@ -32,7 +32,6 @@ import { clearReports, isOnGithub, reportToGithub, writeReports } from "../../ch
 import { resultCache } from "../../changes/gate/result-cache.ts";
 import { type CiOptions, type LookedUp, lookUp } from "../../changes/gate/run-check.ts";
 import { walkFlagsOf, withWalkFlags } from "../../changes/gate/simulation.ts";
-import { withSizes } from "../../changes/gate/sizes/sizes.ts";
 import { ciTypes } from "../../changes/gate/type-checks.ts";
 import { uncoveredIn } from "../../changes/gate/uncovered.ts";
 import { repositoryRoot } from "../../changes/revisions/git.ts";
@@ -66,8 +65,7 @@ async function ci(given: CommandArguments, json: boolean): Promise<number> {
     throw wrongOption("--verbose has no effect with --format json; remove one");
   // Validate the options now, before any check runs.
   const { search, types, notePolicy } = checkOptions({ ...rawOptions(given), seed: undefined }, "command");
-  const written = await readConfig(configFile(values.get("config")?.[0] ?? null), search.secondsMax);
-  const config = await withSizes(written, search.secondsMax);
+  const config = await readConfig(configFile(values.get("config")?.[0] ?? null), search.secondsMax);
   const isSelected = selectionOf(given.specs, config);
   const walkFlags = walkFlagsOf(given, config.checks);
   const weakerRule = weakerRuleOf(given, process.env);
@@ -90,11 +88,7 @@ async function ci(given: CommandArguments, json: boolean): Promise<number> {
     async (check) => (isSelected(check) ? typesOf(check) : undefined),
   );
   const gate = await gateChangeOf(base, config, checks, weakerRule);
-  const opening = [
-    ...(gate === null ? [] : changeLines(openingOf(gate), colours, width())),
-    titleOf(config),
-    ...skippedLines(config),
-  ];
+  const opening = [...(gate === null ? [] : changeLines(openingOf(gate), colours, width())), titleOf(config)];
   if (!json) await printOn(`${opening.join("\n")}\n`);
   await refuseWrong(checks.filter(({ check }) => isSelected(check)));
   checkpoints?.removeGone();
@@ -167,8 +161,7 @@ async function conclude(
   if (json) {
     const shownBase = base === null ? null : { revision: base.revision, commit: base.commit };
     const changes = change && { changes: change.changes, branches: change.branches, mutants: change.mutants };
-    const skipped = config.skippedSizes.length > 0 && { skippedSizes: config.skippedSizes };
-    const head = { config: displayPath(config.file), base: shownBase, ...changes, ...skipped };
+    const head = { config: displayPath(config.file), base: shownBase, ...changes };
     const uncovered = uncoveredIn(rows);
     const warnings = uncovered.length > 0 && { uncovered };
     await print(documentText({ ...head, ...ciReport(rows, files, verdict), ...warnings, exitCode }));
@@ -192,27 +185,18 @@ async function conclude(
   return exitCode;
 }
 
-/** Without names, all checks and scenarios are selected. The name of a check selects all its sizes. */
+/** Without names, all checks and scenarios are selected. */
 function selectionOf(names: readonly string[], { file, checks, scenarios }: LoadedConfig) {
   const known = [...checks, ...scenarios].map(({ name }) => name);
-  known.push(...checks.flatMap(({ size }) => size?.of ?? []));
   for (const name of names)
     if (!known.includes(name))
       throw wrongOption(`${displayPath(file)} has no check named ${name}${didYouMean(name, known)}`);
-  const sizes = checks.filter(({ size }) => size !== undefined && names.includes(size.of));
-  const selected = [...names, ...sizes.map(({ name }) => name)];
-  return ({ name }: Pick<CiCheck, "name">): boolean => names.length === 0 || selected.includes(name);
+  return ({ name }: Pick<CiCheck, "name">): boolean => names.length === 0 || names.includes(name);
 }
 
 function titleOf({ file, checks, scenarios }: LoadedConfig): string {
   const more = scenarios.length === 0 ? "" : ` and ${plural(scenarios.length, "scenario")}`;
   return `${plural(checks.length, "check")}${more} in ${displayPath(file)}`;
-}
-
-function skippedLines({ skippedSizes }: LoadedConfig): string[] {
-  return skippedSizes.flatMap((name) =>
-    hang("", `Skipped "${name}", because it has more nodes than parameters.nodes.`, width()),
-  );
 }
 
 /** These options do not decide the result of a single check. */

@@ -1,6 +1,7 @@
 /** The thread program of `refuseWrong` in ci-command.ts: returns the checks whose options do not fit their spec. */
 
 import { EXIT, wrongOption } from "../../base/errors.ts";
+import { sizesOf } from "../../changes/gate/change/sizes.ts";
 import { checkAllowances } from "../../changes/gate/coverage/coverage.ts";
 import type { CiCheck } from "../../changes/gate/recorded-check.ts";
 import { optionsOf } from "../../changes/gate/recorded-check.ts";
@@ -9,6 +10,7 @@ import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
 import { allowingReduce } from "../../check/options/implied-reduce.ts";
 import { checkOptions } from "../../check/options/options.ts";
 import { checkAgainstModel, givenParameters, needsReduce } from "../../check/options/options-for-spec.ts";
+import type { Model } from "../../spec/model/model.ts";
 
 /** Returns each wrong check with its message. */
 export async function wrongOf(checks: readonly CiCheck[]): Promise<[CiCheck, string][]> {
@@ -33,11 +35,19 @@ export async function wrongOf(checks: readonly CiCheck[]): Promise<[CiCheck, str
         throw wrongOption(
           '"fallback" needs a check with any number of rounds, or with "reduce: true"; change the check, or remove "fallback"',
         );
-      checkAllowances(check, loaded.spec.name, model, (off) => loaded.instantiate(parameters, off));
+      if (Object.keys(check.allow ?? {}).length > 0)
+        checkAllowances(check, loaded.spec.name, modelsOf(check, loaded));
     } catch (error) {
       const code = exitCodeOfError(error);
       if (code === EXIT.option || code === EXIT.assumption) wrong.push([check, (error as Error).message]);
     }
   }
   return wrong;
+}
+
+function modelsOf(check: CiCheck, loaded: LoadedFile): ((shortcuts?: readonly string[]) => Model)[] {
+  return [check, ...sizesOf(check, loaded)].map((size) => {
+    const values = loaded.resolve(givenParameters(loaded.spec, checkOptions(optionsOf(size), "program")));
+    return (shortcuts) => loaded.instantiate(values, shortcuts);
+  });
 }

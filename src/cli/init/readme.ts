@@ -24,7 +24,7 @@ const AFTER_TLA = `- **An action.** Add it to the next-state relation. Some chec
 - **A property.** List it in the \`.cfg\` file, or no check covers it. Break the spec once, to see the property fail.`;
 
 function sizesText(spec: string, run: string): string {
-  return `A check of the gate searches one size of its spec. \`${run} dscheck ${posixWord(spec)}\` searches several.\n`;
+  return `A check with a number or \`oneModel\` searches one size. Any other search has the sizes of \`${run} dscheck ${posixWord(spec)}\`.\n`;
 }
 
 /** `run` starts a command of a package, such as `npx`. */

@@ -5,6 +5,7 @@ import { posix } from "node:path";
 import { wrongOption } from "../../base/errors.ts";
 import { SPECS } from "../../base/os/packaged.ts";
 import type { CheckConfig } from "../../changes/gate/config.ts";
+import { asOneModel } from "../../changes/gate/recorded-check.ts";
 import { optionWords, parameterWords } from "../../check/options/option-words.ts";
 import type { Itf } from "../../engine/step/trace.ts";
 import { literal } from "../../report/formats/literals.ts";
@@ -62,7 +63,9 @@ function fromProtocol(protocol: Protocol): Starter {
   };
   const config = configText(
     "The field `only` selects properties by class, so a new invariant or temporal property needs no edit here.",
-    protocol.checks.map(({ comment, name, ...check }) => checkText(comment, { name, spec, ...check })),
+    protocol.checks.map(({ comment, name, ...check }) =>
+      checkText(comment, asOneModel({ name, spec, ...check })),
+    ),
   );
   const purposes = protocol.checks.map(({ name, comment }) => ({ name, purpose: comment[0] }));
   const firstCheck = [spec, ...protocol.firstOptions];
@@ -143,7 +146,7 @@ function runText(
   spec: string,
   { shows, steps: _steps, counts: _counts, ...check }: PatternRun,
 ): string {
-  return checkText([shows], { name, spec, ...check });
+  return checkText([shows], asOneModel({ name, spec, ...check }));
 }
 
 function simulationText(spec: string, simulated: SimulationStart): string {
@@ -160,7 +163,7 @@ const WALKS = { name: "walks", purpose: SIMULATION_COMMENT[0] };
 
 const PURPOSES = [
   { name: "no-fencing", purpose: "Without fencing, dscheck must find a stale write." },
-  { name: "fencing", purpose: "With fencing, all properties hold within the default bounds." },
+  { name: "fencing", purpose: "With fencing, all properties hold in several sizes." },
   { name: "three-clients", purpose: "They also hold within larger bounds." },
   WALKS,
 ];
@@ -174,9 +177,9 @@ export default defineConfig({
   checks: [
     // Without fencing, the lock is not safe. This check passes only if dscheck finds a violation of NoStaleWrite.
     { name: "no-fencing", spec: "${SPEC}", expect: "violated:NoStaleWrite" },
-    // With fencing, all properties hold within the default bounds.
+    // With fencing, all properties hold. This check gives no number, so it searches several sizes.
     { name: "fencing", spec: "${SPEC}", parameters: { fencing: true } },
-    // They also hold within larger bounds. maxSeconds limits the time of this search.
+    // They also hold in this larger size. maxSeconds limits the time of this search.
     {
       name: "three-clients",
       spec: "${SPEC}",

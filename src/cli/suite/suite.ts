@@ -10,7 +10,7 @@ import { displayPath } from "../../base/os/paths.ts";
 import { shellCommand } from "../../base/os/shell.ts";
 import { packageVersion } from "../../base/os/version.ts";
 import type { RecordedCheck } from "../../changes/gate/config.ts";
-import { differencesFrom, optionsOf, wordsOf } from "../../changes/gate/recorded-check.ts";
+import { asOneModel, differencesFrom, optionsOf, wordsOf } from "../../changes/gate/recorded-check.ts";
 import type { Resources } from "../../check/command-line/raw-options.ts";
 import { errorData } from "../../check/errors/error-data.ts";
 import { traceLengthOf } from "../../check/errors/exit-code.ts";
@@ -98,13 +98,13 @@ export function runRecorded(
   signal: AbortSignal,
   holding: CheckedOptions["holding"] = null,
 ): Promise<FinishedRun> {
-  const options = checkOptions({ ...optionsOf(check), ...resources }, "program");
+  const options = checkOptions({ ...optionsOf(asOneModel(check)), ...resources }, "program");
   return checkApart(inSpecs(check.spec), { ...withSizes(options), holding }, { signal });
 }
 
 /** Returns the command that runs a check of a packaged spec. */
 export function commandOf(check: RecordedCheck, resources: Resources): string {
-  return shellCommand(wordsOf(displayPath(inSpecs(check.spec)), check, resources));
+  return shellCommand(wordsOf(displayPath(inSpecs(check.spec)), asOneModel(check), resources));
 }
 
 /** Returns one message for each value of `report` that differs from the recorded value. */

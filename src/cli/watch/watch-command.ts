@@ -25,6 +25,7 @@ import { concluded, policyFor } from "../../check/notes/conclude.ts";
 import { refuseConflicts, refuseInMode } from "../../check/options/combinations/refuse.ts";
 import { allowingReduce } from "../../check/options/implied-reduce.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
+import { withSizes } from "../../check/options/several-sizes.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { CheckProcess } from "../../check/run/process.ts";
 import { RunningTypeCheck } from "../../check/types/beside-search.ts";
@@ -38,7 +39,8 @@ export async function watchCommand(given: CommandArguments): Promise<number> {
   const features = commandFeatures(given);
   refuseInMode("watch", features);
   refuseConflicts(features);
-  await watchUntilInterrupted(specPath(given.spec!), allowingReduce(commandOptions(given)), given.flags);
+  const options = withSizes(allowingReduce(commandOptions(given)));
+  await watchUntilInterrupted(specPath(given.spec!), options, given.flags);
   return EXIT.ok;
 }
 

@@ -1,7 +1,6 @@
-/** A check with `sizes: "all"`, and the sizes that `dscheck describe` lists. */
+/** The further sizes of a check that names no size, and the sizes that `dscheck describe` lists. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { CheckConfig } from "../../../src/changes/gate/config.ts";
-import { sizesMistake } from "../../../src/changes/gate/sizes/fields.ts";
 import type { SpecCheck } from "../../../src/spec/checks.ts";
 import { dscheck, Scratch } from "../../cli/binary.ts";
 import { Repository } from "./repository.ts";
@@ -13,7 +12,9 @@ const repository = new Repository(scratch, "sizes");
 const LONG = { name: "long", parameters: { most: 3 } };
 const WIDE = { name: "wide", parameters: { nodes: 4 } };
 const UNNAMED = { parameters: { nodes: 1, most: 2 }, only: "safety" } as const;
-const ALL = { name: "count", sizes: "all" } as const;
+const ALL = { name: "count" } as const;
+
+const AS_FOR_USERS = { DSCHECK_ONE_MODEL: "" };
 
 /** The spec counts to nodes * most. Its bug shows only above 2. */
 function write(
@@ -52,108 +53,118 @@ interface Document {
   readonly checks: readonly {
     name: string;
     asExpected: boolean | null;
-    states: { distinct: number } | null;
+    cached: boolean;
+    command: string;
+    sizes?: readonly { role: string; label: string; outcome: string }[];
   }[];
   readonly changes: readonly { change: string; name: string; isWeaker: boolean }[];
-  readonly skippedSizes?: readonly string[];
 }
 
 function ci(...words: string[]): Document {
-  const { stdout, stderr } = repository.ci([...words, "--workers", "1", "--format", "json"]);
+  const { stdout, stderr } = repository.ci([...words, "--workers", "1", "--format", "json"], AS_FOR_USERS);
   expect(stdout, stderr).not.toBe("");
   return JSON.parse(stdout);
 }
 
-function counts({ checks }: Document): unknown[] {
-  return checks.map(({ name, asExpected, states }) => [name, asExpected && states?.distinct]);
+function entriesOf({ sizes = [] }: Document["checks"][number]): string[] {
+  return sizes.flatMap(({ role, label, outcome }) => (role === "declared" ? `${label}: ${outcome}` : []));
 }
 
-test("the entries come first, and nodes sets only the main size", () => {
-  write([LONG, WIDE, UNNAMED], [{ ...ALL, parameters: { nodes: 3 } }]);
-  const found = ci();
-  expect(counts(found)).toEqual([
-    ["count: long", 7],
-    ["count: nodes=1 most=2 only=safety", 3],
-    ["count", 4],
+const BUGGY = { ...ALL, parameters: { bug: true } };
+
+test("a check that names only a flag fails in another size, although a pass of one model is cached", () => {
+  write([LONG], [BUGGY]);
+  expect(repository.ci(["--workers", "1"]).code).toBe(0);
+  const { code, stdout } = repository.ci(["--workers", "1"], AS_FOR_USERS);
+  expect(code).toBe(1);
+  expect(stdout).toContain(`This result is for the spec's check "long" with nodes=2, most=3.`);
+  expect(ci().checks).toMatchObject([
+    { asExpected: false, cached: true, command: expect.stringMatching(/most=3 .*--one-model$/) },
   ]);
-  expect(found.skippedSizes).toEqual(["count: wide"]);
-  const { stdout } = repository.ci();
-  expect(stdout).toContain('Skipped "count: wide", because it has more nodes than parameters.nodes.');
-  expect(stdout).toContain("3 of 3 checks as expected, 3 from the cache");
 });
 
-test("an entry can be the main size, other parameters apply to all sizes, and a name selects them", () => {
-  const usual = { name: "usual", parameters: { nodes: 2 } };
-  write([usual, LONG], [{ ...ALL, parameters: { bug: true } }, { name: "other" }]);
-  expect(counts(ci("count"))).toEqual([
-    ["count: usual", 3],
-    ["count: long", false],
-    ["other", null],
-  ]);
-  expect(ci("count: usual").checks.map(({ asExpected }) => asExpected)).toEqual([true, null, null]);
+test.each<Partial<CheckConfig>>([
+  { oneModel: true },
+  { parameters: { bug: true, nodes: 2 } },
+  { counts: { distinct: 3 } },
+])("a check with %j searches one model", (fields) => {
+  write([LONG], [{ ...BUGGY, ...fields }]);
+  const [check] = ci().checks;
+  expect([check.asExpected, check.sizes]).toEqual([true, undefined]);
+});
+
+test.each<Partial<CheckConfig>>([{ oneModel: false }, { sizes: "all" }])(
+  "with %j, the check's values fill in what an entry leaves open",
+  (fields) => {
+    write([LONG, WIDE, UNNAMED], [{ ...ALL, ...fields, parameters: { nodes: 3, most: 2 } }]);
+    expect(entriesOf(ci().checks[0])).toEqual([
+      "nodes=3, most=3: holds",
+      "nodes=4: skipped",
+      "nodes=1: holds",
+    ]);
+  },
+);
+
+test("an entry with maxStates only looks for a bug", () => {
+  write([{ ...LONG, maxStates: 2 }]);
+  const [check] = ci().checks;
+  expect([check.asExpected, entriesOf(check)]).toEqual([true, ["nodes=2, most=3: nothing-found"]]);
 });
 
 test("an allowance needs only one size that has its action", () => {
   const entries = [{ parameters: { most: 4 } }];
+  write(entries);
+  expect(repository.ci(["--workers", "1"], AS_FOR_USERS).stdout).toContain("never-enabled:Never");
   write(entries, [{ ...ALL, allow: { neverEnabled: ["Never"] } }]);
-  const { code, stdout } = repository.ci(["--workers", "1"]);
+  const { code, stdout } = repository.ci(["--workers", "1", "--no-cache"], AS_FOR_USERS);
   expect([code, stdout]).toEqual([0, expect.not.stringContaining("allow.")]);
   write(entries, [{ ...ALL, allow: { neverEnabled: ["Nevr"] } }]);
-  expect(repository.ci(["--no-cache"])).toMatchObject({
+  expect(repository.ci(["--no-cache"], AS_FOR_USERS)).toMatchObject({
     code: 151,
     stderr: expect.stringContaining("no action named Nevr"),
   });
 });
 
-test.each<Partial<CheckConfig>>([
-  { counts: { distinct: 1 } },
-  { simulate: true },
-  { fallback: { most: 1 } },
-  { refines: "other.ts" },
-  { properties: ["Low"] },
-  { only: "safety" },
-  { reduce: true },
-  { deadlock: false },
-  { maxDepth: 3 },
-])("%j is refused", (field) => {
-  expect(sizesMistake({ ...ALL, expect: "holds", maxSeconds: 5, ...field }, "count.ts")).toBe(
-    `"${Object.keys(field)}" applies to only one model; move it to a check without "sizes"`,
-  );
-});
-
-test.each<[string, SpecCheck[], Partial<CheckConfig>[], number]>([
-  ['checks[0]: expect: "violated" applies to only one model', [LONG], [{ ...ALL, expect: "violated" }], 151],
-  ["checks[0]: a TLA+ spec declares no sizes", [LONG], [{ ...ALL, spec: "Count.tla" }], 151],
-  ["count: count declares no sizes", [], [ALL], 151],
-  [
-    'count: most would apply to all sizes, but the size "long"',
-    [LONG],
-    [{ ...ALL, parameters: { most: 2 } }],
-    151,
-  ],
-  ['own: this check is a duplicate of "count: long"', [LONG], [ALL, { ...LONG, name: "own" }], 151],
-  ["count: long: another check or size has this name", [LONG, { ...WIDE, name: "long" }], [ALL], 151],
-  ["count: count: checks[0]: count has no parameter mots", [{ parameters: { mots: 1 } }], [ALL], 150],
-])("one line says: %s", (message, entries, checks, code) => {
+test.each<[string, Partial<CheckConfig>]>([
+  ["expect applies to one model", { oneModel: false, expect: "violated" }],
+  ["maxDepth applies to one model", { sizes: "all", maxDepth: 3 }],
+  ["counts needs one model", { oneModel: false, counts: { distinct: 1 } }],
+  ["a TLA+ spec needs one model", { oneModel: false, spec: "Count.tla" }],
+  ['"sizes" is another name for oneModel: false', { sizes: "all", oneModel: true }],
+])("one line says: %s", (message, check) => {
   repository.write("Count.tla", "");
-  write(entries, checks);
-  const ran = repository.ci();
-  expect([ran.code, ran.stderr]).toEqual([code, expect.stringContaining(`dscheck.config.ts:1: ${message}`)]);
-  expect(ran.stderr.trim()).not.toContain("\n");
+  write([LONG], [check]);
+  const { code, stderr } = repository.ci();
+  expect([code, stderr]).toEqual([
+    151,
+    expect.stringContaining(`dscheck.config.ts:1: checks[0]: ${message}`),
+  ]);
+  expect(stderr.trim()).not.toContain("\n");
 });
 
-test("an assumption that never returns does not block the gate", { tags: "costly" }, () => {
-  write([LONG], [ALL], 'assumptions: [{ meaning: "endless", holds() { for (;;); } }],');
-  expect(repository.ci(["--max-seconds", "1"]).stderr).toContain("did not return; look for an infinite loop");
+test("a check with sizes saves its main search, and keeps its other sizes when it resumes", {
+  tags: "costly",
+}, () => {
+  write([{ parameters: { nodes: 1 } }]);
+  const turning = `for (const [n, cell] of [0, 1, 2].map((n) => m.cell("cell" + n, 0)).entries())
+      m.action("Turn" + n, (s) => s.set(cell, (s.get(cell) + 1) % (p.nodes === 1 ? 2 : 1000)));
+    m.final(`;
+  repository.write("count.ts", repository.read("count.ts").replace("m.final(", turning));
+  const run = (seconds: string) => {
+    const words = ["--workers", "1", "--format", "json", "--max-seconds", seconds];
+    return JSON.parse(repository.ci(words, AS_FOR_USERS).stdout).checks[0];
+  };
+  const [first, second] = [run("8"), run("8")];
+  expect(first).toMatchObject({ asExpected: false, statesBefore: 0, error: null });
+  expect(first.statesKept).toBeGreaterThan(0);
+  expect(second).toMatchObject({ statesBefore: first.statesKept, error: null });
+  expect(entriesOf(second)).toEqual(["nodes=1: holds"]);
 });
 
 describe("with a base", () => {
   /** Selects another check, because the list of changes needs no search of the sizes. */
-  function weakerAfter(
-    entries: readonly SpecCheck[],
-    checks: readonly Partial<CheckConfig>[] = [ALL],
-  ): string[] {
-    write(entries, [...checks, OTHER]);
+  function weakerAfter(entries: readonly SpecCheck[], check: Partial<CheckConfig> = ALL): string[] {
+    write(entries, [check, OTHER]);
     const { changes } = ci("other", "--base", "main");
     return changes.filter(({ isWeaker }) => isWeaker).map(({ change, name }) => `${change} ${name}`);
   }
@@ -163,28 +174,41 @@ describe("with a base", () => {
     repository.commit("sizes");
   });
 
-  test("a removed entry is weaker", () => {
-    expect(weakerAfter([UNNAMED])).toContain("removed count: long");
+  test.each<[string, SpecCheck[]]>([
+    ["is removed", []],
+    ["has a lower value", [{ parameters: { most: 2 } }]],
+    ["only looks for a bug", [{ ...LONG, maxStates: 99 }]],
+    ["checks no deadlocks", [{ ...LONG, deadlock: false }]],
+  ])("an entry that %s is weaker", (_, entries) => {
+    expect(weakerAfter([...entries, UNNAMED])).toEqual(["removed most=3"]);
   });
 
-  test("a lower value in an entry is weaker", () => {
-    expect(weakerAfter([{ ...LONG, parameters: { most: 2 } }, UNNAMED])).toContain("changed most");
-  });
+  test.each<Partial<CheckConfig>>([{ oneModel: true }, { parameters: { nodes: 3 } }])(
+    "%j is weaker, because the check loses its other sizes",
+    (fields) => expect(weakerAfter([LONG, UNNAMED], { ...ALL, ...fields })).toContain("changed oneModel"),
+  );
 
-  test("the same checks, written out, are not weaker", () => {
-    expect(weakerAfter([LONG, UNNAMED], [LONG, UNNAMED, {}])).toEqual([]);
+  test("a larger entry in place of two is not weaker", () => {
+    expect(weakerAfter([{ parameters: { most: 5 } }])).toEqual([]);
   });
+});
 
-  test("--changed-only runs an edited entry, and neither a higher value nor an entry for the main size is weaker", () => {
-    const words = ["--base", "main", "--changed-only", "--no-cache"];
-    write([LONG, UNNAMED], [ALL, OTHER]);
-    expect(ci(...words).checks.map(({ asExpected }) => asExpected)).toEqual([null, null, null, null]);
-    const usual = { name: "usual", parameters: { nodes: 2 } };
-    write([LONG, { ...UNNAMED, parameters: { nodes: 1, most: 3 } }, usual], [ALL, OTHER]);
-    const found = ci(...words);
-    expect(counts(found)).toContainEqual(["count: nodes=1 most=3 only=safety", 4]);
-    expect(found.changes.filter(({ isWeaker }) => isWeaker)).toEqual([]);
-  });
+test("a mistake that only an entry catches must still be caught", { tags: "costly" }, () => {
+  const history = 'm.action("Step", {}, (s) => s.get(at) < 3 && s.set(at, s.get(at) + 1).set(seen, SEEN));';
+  const writeWith = (seen: string): void => {
+    write([LONG], [ALL, { name: "other", spec: "specs/light.ts" }]);
+    const more = `const [at, seen] = [m.cell("at", 0), m.cell("seen", 0)];
+    if (p.most === 3) ${history.replace("SEEN", seen)}
+    m.invariant("Seen", (s) => s.get(seen) <= 3);
+    m.final(`;
+    repository.write("count.ts", repository.read("count.ts").replace("m.final(", more));
+  };
+  writeWith("s.get(at) + 1");
+  repository.commit("history");
+  writeWith("Math.min(3, s.get(at) + 1)");
+  const { changes, checks } = ci("--base", "main");
+  expect(checks.map(({ asExpected }) => asExpected)).toEqual([true, true]);
+  expect(changes).toContainEqual(expect.objectContaining({ kind: "mistake", isWeaker: true }));
 });
 
 describe("dscheck describe", () => {

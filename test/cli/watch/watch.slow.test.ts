@@ -2,7 +2,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterEach, expect, test } from "vitest";
+import { afterEach, expect, test, vi } from "vitest";
 import { NO_SIGNALS } from "../../support/platform.ts";
 import { BINARY, cleanEnvironment, dscheck, Scratch } from "../binary.ts";
 
@@ -113,7 +113,10 @@ class Watching {
 }
 
 let watching: Watching | null = null;
-afterEach(() => watching?.remove());
+afterEach(() => {
+  watching?.remove();
+  vi.unstubAllEnvs();
+});
 
 function watch(files: Readonly<Record<string, string>>, ...words: string[]): Watching {
   watching = new Watching(files);
@@ -128,6 +131,20 @@ test("a file with only types is watched, and a type error is a difference", asyn
   expect(await it.printed("(Ctrl-C to stop)")).toContain("counter.ts and 2 files");
   it.save("lib/types.ts", "export type Last = 4;");
   expect(await it.printed("Changed: ")).toMatch(/lib\/last.ts:2: .*type errors 0 -> 1/s);
+});
+
+test("a watch searches the sizes of the spec, and a save cancels them", async () => {
+  vi.stubEnv("DSCHECK_ONE_MODEL", "");
+  const sized = (body: string): string =>
+    spec(body)
+      .replace("defineSpec }", "defineSpec, flag }")
+      .replace("parameters: {},", 'parameters: { bug: flag({ default: false, meaning: "a bug" }) },')
+      .replace("model(m)", "checks: [{ parameters: { bug: true } }], model(m, p)");
+  const endless = 'if (p.bug) m.invariant("Endless", () => { console.log("begun"); for (;;); });';
+  const it = watch({ "counter.ts": sized(endless), "lib/last.ts": lastIs(3) });
+  await it.printed("begun");
+  it.save("counter.ts", sized('m.invariant("Low", (s) => !p.bug || s.get(count) < 2);'));
+  expect(await it.printed("(Ctrl-C to stop)")).toMatch(/counter.ts changed.*Low.*bug=true/s);
 });
 
 test("a file that a spec in TLA+ reads is watched, also while it is missing", async () => {

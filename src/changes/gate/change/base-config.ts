@@ -6,7 +6,6 @@ import { mapFiles } from "../../../check/options/tla-files.ts";
 import type { Checkout } from "../../revisions/checkout.ts";
 import { type LoadedConfig, readConfig } from "../load-config.ts";
 import type { CiCheck } from "../recorded-check.ts";
-import { withSizes } from "../sizes/sizes.ts";
 
 /** Runs `work` in the base's counterpart of the working directory. No other work may run meanwhile. */
 export type InBase = <T>(work: () => Promise<T>) => Promise<T>;
@@ -37,8 +36,7 @@ export async function loadBase(checkout: Checkout, file: string, present: Loaded
   for (const check of checks)
     if (!prepared.has(programOf(check)))
       prepared.set(programOf(check), await checkout.prepare(check.path, check.files));
-  // The sizes are those of the base's specs, which the checkout has only now.
-  const config = await inBase(() => withSizes({ ...read, checks, scenarios }));
+  const config = { ...read, checks, scenarios };
   const borrowed = new Map(config.checks.map((check) => [check.index, prepared.get(programOf(check))!]));
   return { config, directory, inBase, borrowed };
 }

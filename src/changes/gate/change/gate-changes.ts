@@ -40,6 +40,8 @@ export interface CheckPair {
 export interface EditedSpec {
   /** Both sides have at least one check. */
   readonly pairs: readonly CheckPair[];
+  /** The further sizes of each of these checks. */
+  readonly sizes: ReadonlyMap<CiCheck, readonly CiCheck[]>;
   /** The edited properties. They count as weaker until their answers show that they are not. */
   readonly properties: readonly OutlineChange[];
   /** The names of those whose answers can be compared. */
@@ -102,16 +104,9 @@ function checksOf({ checks, types }: LoadedConfig): CiCheck[] {
 /** The ways to recognize a check in another revision, from the surest one. */
 const MATCHES: readonly ((old: CiCheck, now: CiCheck) => boolean)[] = [
   (old, now) => old.signature === now.signature,
-  (old, now) => configuredName(old) === configuredName(now),
   (old, now) => old.name === now.name,
-  (old, now) => old.size?.isUnnamed === true && old.size.of === now.size?.of,
   (old, now) => old.name === old.signature && old.spec === now.spec && old.expect === now.expect,
 ];
-
-/** The main size has the name of the spec's entry if there is one for it. */
-function configuredName({ name, size }: CiCheck): string {
-  return size?.isMain ? size.of : name;
-}
 
 function paired(before: readonly CiCheck[], after: readonly CiCheck[]): CheckPair[] {
   const left = new Set(before);
@@ -156,7 +151,7 @@ async function modelChanges(pairs: readonly CheckPair[], base: BaseConfig): Prom
     within: [top.file],
     location: location ?? top,
   });
-  let outlines: Map<CiCheck, CheckOutline>;
+  let outlines: Map<CiCheck, CheckOutline[]>;
   try {
     outlines = new Map([...(await outlinesOf(after)), ...(await base.inBase(() => outlinesOf(before)))]);
   } catch (error) {
@@ -164,32 +159,38 @@ async function modelChanges(pairs: readonly CheckPair[], base: BaseConfig): Prom
     const unknown = inSpec({ kind: "spec", name: top.file, change: "changed", detail, isWeaker: true });
     return { changes: [{ ...unknown, within: [] }], editedSpecs: [] };
   }
-  const outlinesFor = (checks: readonly CiCheck[]): CheckOutline[] => checks.map((one) => outlines.get(one)!);
+  const outlinesFor = (checks: readonly CiCheck[]): CheckOutline[] =>
+    checks.flatMap((one) => outlines.get(one)!);
   const former = formerNames(outlinesFor(before), outlinesFor(after));
   const declarationsIn = (checks: readonly CiCheck[]) =>
     outlinesFor(checks).flatMap((one) => one.declarations);
   const stale = halfRenamed(declarationsIn(before), declarationsIn(after));
-  for (const check of after) outlines.set(check, withFormerNames(outlines.get(check)!, former));
+  for (const check of after)
+    outlines.set(
+      check,
+      outlines.get(check)!.map((one) => withFormerNames(one, former)),
+    );
   const [olds, news] = [before, after].map(outlinesFor);
   const declared = declarationChanges(declarationsIn(before), declarationsIn(after));
   const kept = pairs.flatMap(({ old, now }) =>
     old === null || now === null ? [] : { check: now, from: outlines.get(old)!, to: outlines.get(now)! },
   );
+  const differences = (from: CheckOutline, to: CheckOutline): UnplacedChange[] => [
+    ...selectionChanges(from, to, declared),
+    ...settingChanges(from, to),
+    ...expectationChanges(from, to),
+  ];
   const ofSpec = declared.map(({ formerName: _formerName, location, ...one }) => inSpec(one, location));
   const others = [
     ...[...stale, ...(await dataChanges(before[0], after[0], base))].map((one) => inSpec(one)),
     ...kept.flatMap(({ check, from, to }) =>
-      inCheck(check, [
-        ...selectionChanges(from, to, declared),
-        ...settingChanges(from, to),
-        ...expectationChanges(from, to),
-      ]),
+      inCheck(check, [...differences(from[0], to[0]), ...lostSizes(from.slice(1), to, differences)]),
     ),
   ];
   // A higher value of a parameter may also weaken a property, as a tolerance does.
   const isEdited =
     news.some(({ code }) => !olds.some((old) => old.code === code)) ||
-    kept.some(({ from, to }) => switchedChecks(from, to).length > 0);
+    kept.some(({ from, to }) => switchedChecks(from[0], to[0]).length > 0);
   if (isTla(after[0].path) || !isEdited) {
     const byText = ofSpec.map((one) =>
       isEditedProperty(one) && isTla(after[0].path) ? { ...one, evidence: ONLY_TYPESCRIPT } : one,
@@ -201,6 +202,7 @@ async function modelChanges(pairs: readonly CheckPair[], base: BaseConfig): Prom
     editedSpecs: [
       {
         pairs,
+        sizes: new Map([...outlines].map(([check, all]) => [check, all.slice(1).map((one) => one.check)])),
         properties: ofSpec.filter(isEditedProperty),
         comparable: comparableProperties(declared, olds, news),
         selected: [...new Set(olds.flatMap((one) => one.selected))],
@@ -211,9 +213,32 @@ async function modelChanges(pairs: readonly CheckPair[], base: BaseConfig): Prom
   };
 }
 
+/** A size of the base is lost unless some size of the same check covers at least as much. */
+function lostSizes(
+  olds: readonly CheckOutline[],
+  news: readonly CheckOutline[],
+  differences: (old: CheckOutline, now: CheckOutline) => UnplacedChange[],
+): UnplacedChange[] {
+  const covers = (now: CheckOutline, old: CheckOutline): boolean => {
+    const { deadlock = true, reduce = false, skipIdle = false, maxStates = Infinity } = now.check;
+    const ofMethod = optionChanges(old.check, { ...old.check, deadlock, reduce, skipIdle });
+    const isWeaker = [...differences(old, now), ...ofMethod].some((one) => one.isWeaker);
+    return !isWeaker && maxStates >= (old.check.maxStates ?? Infinity);
+  };
+  const lost = {
+    kind: "size",
+    change: "removed",
+    detail: "no other size contains it",
+    isWeaker: true,
+  } as const;
+  return olds.flatMap((old) =>
+    news.some((now) => covers(now, old)) ? [] : { ...lost, name: old.check.name },
+  );
+}
+
 /** Each spec gets its own thread, because two revisions may declare different record types of one name. */
-async function outlinesOf(checks: readonly CiCheck[]): Promise<Map<CiCheck, CheckOutline>> {
-  const outlines = new Map<CiCheck, CheckOutline>();
+async function outlinesOf(checks: readonly CiCheck[]): Promise<Map<CiCheck, CheckOutline[]>> {
+  const outlines = new Map<CiCheck, CheckOutline[]>();
   for (const own of groups(checks, ({ path, files }) => JSON.stringify([path, files]))) {
     const thread = new SpecThread<typeof import("./outline-thread.ts")>(
       new URL("./outline-thread.js", import.meta.url),

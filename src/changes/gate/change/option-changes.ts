@@ -4,7 +4,7 @@ import { isTla } from "../../../check/options/tla-files.ts";
 import type { UnplacedChange } from "../../diff/outline/change.ts";
 import { changedPairs, changeOf } from "../../diff/paired.ts";
 import type { CheckConfig } from "../config.ts";
-import { CHECK_FIELDS, type CiCheck } from "../recorded-check.ts";
+import { CHECK_FIELDS, type CiCheck, hasSizes } from "../recorded-check.ts";
 import { secondsOf } from "../simulation.ts";
 
 /** spec-changes.ts compares the effects of most of these, and `allowancesOf` lists the last three. */
@@ -40,6 +40,7 @@ const HARMLESS: { readonly [Field in keyof CheckConfig]?: IsHarmless } = {
   strict: (old, now) => isStrict(now) || !isStrict(old),
   types: (old, now) => failsOnTypes(now) || !failsOnTypes(old),
   requireProgress: (old, now) => now.requireProgress === true || !old.requireProgress,
+  oneModel: (_, now) => hasSizes(now),
   simulate: (_, now) => !now.simulate,
   reduce: (_, now) => !now.reduce,
   fallbackSeconds: always,
@@ -91,7 +92,8 @@ export function optionChanges(old: CiCheck, now: CiCheck): UnplacedChange[] {
 
 function fieldsOf(check: CiCheck): [string, string][] {
   // A default name only repeats the other fields.
-  const fields = { ...check, name: check.name === check.signature ? undefined : check.name };
+  const name = check.name === check.signature ? undefined : check.name;
+  const fields = { ...check, name, oneModel: !hasSizes(check) };
   return Object.entries(fields)
     .filter(([name, value]) => value !== undefined && CHECK_FIELDS.includes(name))
     .filter(([name]) => !COMPARED_ELSEWHERE.includes(name))

@@ -23,22 +23,26 @@ export const ALLOWANCES = Object.keys(KINDS) as (keyof Allowances)[];
 
 /**
  * Throws a UserError if `allow` names an action or property that the spec lacks. An action that a shortcut has merged
- * into another still counts. `without` declares the model without the given shortcuts.
+ * into another still counts. Each of `sizes` declares the model of one size, without the given shortcuts.
  */
 export function checkAllowances(
   { allow = {} }: CiCheck,
   spec: string,
-  model: Model,
-  without: (shortcuts: readonly string[]) => Model,
+  sizes: readonly ((shortcuts?: readonly string[]) => Model)[],
 ): void {
+  const models = sizes.map((declare) => declare());
   const isMerged = (action: string): boolean =>
-    orElse(() => without([...model.shortcutsOn.keys()]).actions, []).some(({ name }) => name === action);
+    sizes
+      .flatMap((declare, at) => orElse(() => declare([...models[at].shortcutsOn.keys()]).actions, []))
+      .some(({ name }) => name === action);
   const known: Readonly<Record<keyof Allowances, readonly { readonly name: string }[]>> = {
-    neverEnabled: model.actions,
-    vacuous: model.properties.filter(
-      ({ kind, premise, bindings }) =>
-        premise !== null || kind === "step" || bindings.some(({ values }) => values.length === 0),
-    ),
+    neverEnabled: models.flatMap(({ actions }) => actions),
+    vacuous: models
+      .flatMap(({ properties }) => properties)
+      .filter(
+        ({ kind, premise, bindings }) =>
+          premise !== null || kind === "step" || bindings.some(({ values }) => values.length === 0),
+      ),
   };
   for (const field of ALLOWANCES)
     for (const name of allow[field] ?? []) {

@@ -4,7 +4,8 @@
  */
 
 import { closes } from "../../../report/doubts.ts";
-import type { Note, ReportedNote } from "../../../report/notes.ts";
+import type { ReportInput } from "../../../report/formats/report-input.ts";
+import { idOfNote, type Note, type ReportedNote } from "../../../report/notes.ts";
 import type { CiRow } from "../gate-text.ts";
 import { expectsNoFinding } from "../uncovered.ts";
 
@@ -18,7 +19,9 @@ export function mayClose(other: CiRow, row: CiRow): boolean {
 function closerOf(gap: Gap, row: CiRow, others: readonly CiRow[]): CiRow | undefined {
   // A check with `requireProgress` also tests invariants, so it may be configured before the spec has a temporal property.
   const needed = gap.kind === "no-property" && row.only !== "temporal" ? { ...gap, name: "all" } : gap;
-  return others.find((other) => mayClose(other, row) && other.input !== null && closes(other.input, needed));
+  const closesInAnySize = (input: ReportInput): boolean =>
+    closes(input, needed) || input.run.sizes?.settled.includes(idOfNote(needed)) === true;
+  return others.find((other) => mayClose(other, row) && other.input !== null && closesInAnySize(other.input));
 }
 
 export function openGaps(row: CiRow, others: readonly CiRow[]): ReportedNote[] {

@@ -13,7 +13,8 @@ export async function comparedWithBase(row: CiRow, base: Base | null, signal: Ab
   const check = base.config?.checks.find(({ signature }) => signature === row.signature);
   if (check === undefined || !expectsNoViolation(check) || input.result.violations.length === 0) return row;
   const options = optionsOf(check);
-  const varied = Object.keys(input.result.simulation?.varied ?? {});
+  const isOtherSize = input.run.sizes?.rows.some(({ isReported, role }) => isReported && role !== "main");
+  const varied = Object.keys(isOtherSize ? input.run.parameters : (input.result.simulation?.varied ?? {}));
   const correct = { name: `the spec in ${base.revision}`, path: check.path, options, varied };
   const result = await withComparison(input.run, input.result, correct, signal);
   const { violations } = checkReport(input.run, result, input.report, input.fullStates);

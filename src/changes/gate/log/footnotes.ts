@@ -6,7 +6,7 @@ import { assumedInWords, assumedOfShortcuts, hideNothing } from "../../../report
 import { conclusionOf } from "../../../report/conclusion.ts";
 import type { ReportInput } from "../../../report/formats/report-input.ts";
 import { blindSpotsInWords } from "../../../report/text/verdict-text.ts";
-import type { CiRow } from "../gate-text.ts";
+import { type CiRow, otherSizesInWords } from "../gate-text.ts";
 import { WIDTH } from "./table.ts";
 
 type Fact =
@@ -33,7 +33,7 @@ export function footnoteLines(rows: readonly CiRow[]): string[] {
 function factsOf({ good, input, caveats = [], statesBefore }: CiRow): Fact[] {
   if (!good || input === null) return [];
   const resumed = statesBefore > 0 ? ["The time includes earlier runs."] : [];
-  const sentences = [...blindSpotsInWords(input), ...caveats, ...resumed];
+  const sentences = [...blindSpotsInWords(input), ...otherSizesInWords(input), ...caveats, ...resumed];
   return [...claimsOf(input), ...sentences.map((text): Fact => ({ kind: "sentence", text }))];
 }
 

@@ -5,7 +5,7 @@ import { MutantComparison } from "../../mutate/evidence/comparison.ts";
 import { MutableSpec } from "../../mutate/evidence/mutable-spec.ts";
 import type { InBase } from "../change/base-config.ts";
 import { type FinishedChecks, throwIfEnded } from "../change/finished-checks.ts";
-import type { CheckPair, EditedSpec } from "../change/gate-changes.ts";
+import type { EditedSpec } from "../change/gate-changes.ts";
 import { boundedCheck } from "../fallback/bounded-check.ts";
 import { type CiCheck, optionsOf } from "../recorded-check.ts";
 import { expectsNoViolation } from "../simulation.ts";
@@ -46,15 +46,21 @@ export async function openTrial(
   owner: AsyncDisposableStack,
 ): Promise<MutantTrial> {
   const { old, now } = checksOf(edited);
-  const probed = { old: old.filter(isProbed), now: now.filter(isProbed).map((check) => asRun(check, run)) };
-  const modelsOf = (pair: CheckPair): [number, number] => [
-    probed.old.findIndex(({ index }) => index === pair.old?.index),
-    probed.now.findIndex(({ index }) => index === pair.now?.index),
-  ];
+  const withSizes = (check: CiCheck): CiCheck[] => [check, ...(edited.sizes.get(check) ?? [])];
+  const probed = {
+    old: old.filter(isProbed).flatMap(withSizes),
+    now: now.filter(isProbed).flatMap((check) => withSizes(asRun(check, run))),
+  };
+  // A further size has the index of its check, which comes first. So it corresponds to the main size if it has been renamed.
+  const partnerOf = ({ index, name }: CiCheck): number => {
+    const partner = edited.pairs.find((pair) => pair.old?.index === index)?.now?.index;
+    const same = probed.now.findIndex((one) => one.index === partner && one.name === name);
+    return same >= 0 ? same : probed.now.findIndex((one) => one.index === partner);
+  };
   const comparison = new MutantComparison({
     old: owner.use(await open(probed.old, run, run.base.config!.inBase)),
     now: owner.use(await open(probed.now, run, (task) => task())),
-    checks: new Map(edited.pairs.map(modelsOf)),
+    checks: new Map(probed.old.map(partnerOf).entries()),
     renamed: edited.renamed,
     former: edited.former,
   });

@@ -32,9 +32,9 @@ export async function firstLost(trial: MutantTrial, escapes: EscapedMistakes): P
   const { edited, probed } = trial;
   let triedCount = 0;
   for await (const mistake of escapes.suspects()) {
-    const likeliest = probed.old[mistake.witnesses[0].model].name;
+    const likeliest = probed.old[mistake.witnesses[0].model].signature;
     const [old, now] = [checksOf(edited).old, checksOf(edited).now].map((checks) =>
-      checks.toSorted((a, b) => Number(b.name === likeliest) - Number(a.name === likeliest)),
+      checks.toSorted((a, b) => Number(b.signature === likeliest) - Number(a.signature === likeliest)),
     );
     const outcome = await outcomeOf(trial, mistake, { old, now });
     if (outcome === "caught") escapes.caught.push(mistake);
