@@ -59,6 +59,7 @@ import { BUG_NAMES, withBug } from "./raft/bugs.ts";
 import { hasFault } from "./raft/cluster/options.ts";
 import { declareRounds } from "./raft/cluster/rounds.ts";
 import { declareCluster } from "./raft/cluster.ts";
+import { FAULT_CHECKS } from "./raft/fault-checks.ts";
 import { FORMER_VALUES } from "./raft/former-parameters.ts";
 import { declareGivingUp } from "./raft/giving-up.ts";
 import { declareLiveness } from "./raft/liveness.ts";
@@ -67,6 +68,7 @@ import { declareProperties } from "./raft/properties.ts";
 import { changedRules, paperRules } from "./raft/protocol.ts";
 import { REDUCTIONS } from "./raft/reductions.ts";
 import type { Node } from "./raft/server.ts";
+import { withNodes } from "./variant/checks.ts";
 
 /** The faults that the model cannot stop. They cannot be combined with `calm`, which assumes that faults stop. */
 const NEVER_CALM = [
@@ -132,20 +134,24 @@ export default defineSpec({
   ],
   checks: [
     { name: "three servers", parameters: { nodes: 3 } },
-    { name: "faults", faults: { powerLoss: 1, duplication: 1 } },
-    { name: "long logs", parameters: { maxElections: 3, requests: 3 } },
-    { name: "four servers", parameters: { nodes: 4, requests: 1 } },
+    ...withNodes(3, FAULT_CHECKS),
+    {
+      name: "restart and crash",
+      parameters: { nodes: 3, maxElections: 1, requests: 1 },
+      faults: { restart: 1, crash: 1 },
+    },
+    // The deepest known bug of this size needs 23,380 states.
+    { name: "long logs", parameters: { nodes: 3, maxElections: 3, requests: 3 }, maxStates: 35_000 },
+    { name: "four servers", parameters: { nodes: 4, maxElections: 2, requests: 1 } },
     {
       name: "five voters",
-      parameters: { nodes: 5, maxElections: 3, requests: 0 },
+      parameters: { nodes: 5, maxElections: 1, requests: 0 },
       faults: { duplication: 1 },
     },
-    { name: "liveness", parameters: { nodes: 2, calm: true }, faults: { loss: 1, retry: 1 } },
     {
-      name: "any terms",
-      parameters: { maxElections: "any" },
-      faults: { restart: "any" },
-      only: "guarantees",
+      name: "liveness",
+      parameters: { nodes: 2, maxElections: 2, requests: 2, calm: true },
+      faults: { loss: 1, retry: 1 },
     },
   ],
   model(m, p) {

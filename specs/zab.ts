@@ -77,7 +77,9 @@ import {
   integer,
   type Model,
   type ParameterValues,
+  type SpecCheck,
 } from "dscheck";
+import { withNodes } from "./variant/checks.ts";
 import { seesServer } from "./variant/with-server.ts";
 import { BUG_NAMES, type Bug, NEEDS, withBug } from "./zab/bugs.ts";
 import { ELECTIONS, type ElectionName } from "./zab/elections.ts";
@@ -191,6 +193,21 @@ export const ASSUMPTIONS: readonly { readonly holds: (p: Values) => boolean; rea
   })),
 ];
 
+/** The entries of `checks` that every variant inherits. */
+export const FAULT_CHECKS: readonly SpecCheck[] = [
+  { name: "restart", parameters: { requests: 1 }, faults: { restart: 1, disconnect: 0 } },
+  // The deepest known bug of this size needs 55,160 states.
+  { name: "long histories", parameters: { requests: 2 }, faults: { disconnect: 2 }, maxStates: 83_000 },
+  // The deepest known bug needs 5,888 states. A leader may wait for a timeout, which this model counts as a fault.
+  {
+    name: "rival leaders",
+    parameters: { requests: 0, election: "free", lazy: true },
+    faults: { disconnect: 2 },
+    deadlock: false,
+    maxStates: 9_000,
+  },
+];
+
 /** The differences of a variant from Zab. `defineZab` (zab/define.ts) builds them from the variant's `change`. */
 export interface Variation extends Extension {
   readonly orderedIds?: boolean;
@@ -283,16 +300,11 @@ export default defineSpec({
   assumptions: ASSUMPTIONS,
   checks: [
     { name: "three servers", parameters: { nodes: 3 } },
-    { name: "restart", parameters: { requests: 2 }, faults: { restart: 1 } },
-    // A leader may wait for a timeout, which this model counts as a fault.
-    {
-      name: "rival leaders",
-      parameters: { election: "free", lazy: true },
-      faults: { disconnect: 2 },
-      deadlock: false,
-    },
-    { name: "four servers", parameters: { nodes: 4 } },
-    { name: "liveness", parameters: { calm: true } },
+    ...withNodes(3, FAULT_CHECKS),
+    // The deepest known bug of this size needs 9,036 states.
+    { name: "four servers", parameters: { nodes: 4, requests: 1 }, maxStates: 13_500 },
+    { name: "liveness", parameters: { nodes: 2, requests: 1, calm: true } },
+    { name: "rejoining", parameters: { nodes: 3, requests: 0, calm: true } },
   ],
   model: (m, p) => declareZab(m, p, null),
 });

@@ -1,5 +1,6 @@
 /** Builds a spec from Raft and its modules. A variant selects modules and changes rules; see docs/protocols/RAFT.md. */
 import { choice, defineSpec, faultBudget, flag, integer, type Model, type ParameterValues } from "dscheck";
+import { inheritedChecks } from "../variant/checks.ts";
 import {
   aboutPackaged,
   checkOwnParameters,
@@ -17,6 +18,7 @@ import { BUG_NAMES, withBug } from "./bugs.ts";
 import { withOwnRules } from "./cluster/own-rules.ts";
 import { declareRounds } from "./cluster/rounds.ts";
 import { declareCluster } from "./cluster.ts";
+import { FAULT_CHECKS } from "./fault-checks.ts";
 import { type AnyFeature, combined, expectKnown, type Feature, feature } from "./feature.ts";
 import { declareGivingUp } from "./giving-up.ts";
 import { MODULE_BUGS } from "./modules/bugs.ts";
@@ -113,6 +115,8 @@ export interface Variant<A> {
   readonly modules?: readonly AnyFeature[];
   /** A trace prefix. The search begins in the state that the prefix reaches; see `m.startAfter`. */
   readonly startAfter?: readonly string[];
+  /** The faults that dscheck neither switches on nor raises by itself, not even in an inherited entry of `checks`. */
+  readonly notTolerated?: readonly string[];
   /** A feature that describes how the system differs from Raft. The parameter `changed=false` switches it off. */
   readonly change?: Omit<Feature<A>, "name">;
 }
@@ -127,7 +131,17 @@ export interface VariantWith<A, P extends Parameters> extends Omit<Variant<A>, "
   readonly change?: Dependent<Values & ParameterValues<P>, Omit<Feature<A>, "name">>;
 }
 
-const KEYS = ["name", "summary", "source", "defaults", "parameters", "modules", "startAfter", "change"];
+const KEYS = [
+  "name",
+  "summary",
+  "source",
+  "defaults",
+  "parameters",
+  "modules",
+  "startAfter",
+  "notTolerated",
+  "change",
+];
 
 /**
  * Returns the spec of a Raft variant. The type argument `A` describes the fields, messages and rules that `change` adds
@@ -141,7 +155,8 @@ export function defineRaft<A = unknown, P extends Parameters = NoParameters>(
   expectKnown(about, "has the key", Object.keys(about), KEYS);
   checkOwnParameters(about.name, own, { nodes: PARAMETERS.nodes }, [modules, change]);
   const parameters = withOwn(withDefaults(about.name, PARAMETERS, defaults, "raft-modules.ts"), own);
-  const shared = { ...about, assumptions: aboutPackaged<Values>(ASSUMPTIONS, own) };
+  const checks = inheritedChecks(FAULT_CHECKS, PARAMETERS, variant);
+  const shared = { ...about, checks, assumptions: aboutPackaged<Values>(ASSUMPTIONS, own) };
   const all = (p: Values) => p as Values & ParameterValues<P>;
   const model = (m: Model, p: Values, changes: readonly AnyFeature[] = []): void => {
     declareRaft(m, hidingOwn(p, own), { own: partFor(modules, all(p)), changes, prefix: startAfter });

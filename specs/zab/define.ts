@@ -1,5 +1,6 @@
 /** Builds the spec of a variant of Zab: zab.ts with other rules, and with more fields, actions and properties. */
 import { defineSpec, flag, type Model, type ParameterValues } from "dscheck";
+import { inheritedChecks } from "../variant/checks.ts";
 import {
   aboutPackaged,
   checkOwnParameters,
@@ -12,7 +13,7 @@ import {
   withDefaults,
   withOwn,
 } from "../variant/parameters.ts";
-import { ASSUMPTIONS, declareZab, PARAMETERS, type Values } from "../zab.ts";
+import { ASSUMPTIONS, declareZab, FAULT_CHECKS, PARAMETERS, type Values } from "../zab.ts";
 import { type Change, expectKnown, type NoFields, variationOf } from "./change.ts";
 
 export type { Change, EnsembleWith, RulesWith, ServerWith } from "./change.ts";
@@ -30,11 +31,13 @@ export interface Variant<F extends object = NoFields, P extends Parameters = NoP
   readonly parameters?: P;
   /** A trace prefix. The search begins in the state that the prefix reaches; see `m.startAfter`. */
   readonly startAfter?: readonly string[];
+  /** The faults that dscheck neither switches on nor raises by itself, not even in an inherited entry of `checks`. */
+  readonly notTolerated?: readonly string[];
   /** Describes how the system differs from Zab. The parameter `changed=false` switches it off. */
   readonly change?: Dependent<Values & ParameterValues<P>, Change<F>>;
 }
 
-const KEYS = ["name", "summary", "source", "defaults", "parameters", "startAfter", "change"];
+const KEYS = ["name", "summary", "source", "defaults", "parameters", "startAfter", "notTolerated", "change"];
 
 /** Returns the spec of a Zab variant; see docs/protocols/ZAB.md. `F` is the type of the extra fields, and `P` of the parameters. */
 export function defineZab<F extends object = NoFields, P extends Parameters = NoParameters>(
@@ -44,7 +47,8 @@ export function defineZab<F extends object = NoFields, P extends Parameters = No
   expectKnown(`${about.name} has the key`, Object.keys(about), KEYS);
   checkOwnParameters(about.name, own, { nodes: PARAMETERS.nodes }, [change]);
   const parameters = withOwn(withDefaults(about.name, PARAMETERS, defaults, "zab.ts"), own);
-  const shared = { ...about, assumptions: aboutPackaged<Values>(ASSUMPTIONS, own) };
+  const checks = inheritedChecks(FAULT_CHECKS, PARAMETERS, variant);
+  const shared = { ...about, checks, assumptions: aboutPackaged<Values>(ASSUMPTIONS, own) };
   const model = (m: Model, p: Values, applied: Change | null = null): void => {
     declareZab(m, hidingOwn(p, own), applied && variationOf(about.name, applied));
     declareTakenParameters(m, PARAMETERS, own);
