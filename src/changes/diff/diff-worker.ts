@@ -190,9 +190,10 @@ export async function cutStep(
 export async function differingStep(
   given: GivenParameters,
   { trace }: Violation,
+  checked: readonly string[],
 ): Promise<FirstDifference | null> {
   const { firstDifference } = await import("../../check/compare/first-difference.ts");
-  return firstDifference(sizedModelOf(given)!.model, trace);
+  return firstDifference(sizedModelOf(given)!.model, trace, checked);
 }
 
 export function profile(given: GivenParameters): Profile {
