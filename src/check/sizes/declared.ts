@@ -77,6 +77,9 @@ async function afterRefusal(
   if (!skipped.isRefusedBySpec) return [skipped];
   const { code } = errorData(error);
   if (alone === undefined || (code !== EXIT.assumption && code !== EXIT.option)) throw error;
+  // A variant inherits entries that only look for a bug, and its model may refuse their values.
+  const namesProperty = (alone.given.properties ?? alone.given.skipProperties) !== undefined;
+  if ((row as PlannedRow).claimsNothing && !namesProperty) return [skipped];
   const tried = await runner.attempt({ role: "smaller", options: alone, workMax: 0 });
   if (isSearched(tried) || !tried.isRefusedBySpec) return [skipped];
   const entry = JSON.stringify(skipped.name ?? skipped.parameters);
