@@ -140,6 +140,7 @@ export default defineSpec({
       parameters: { nodes: 3, maxElections: 1, requests: 1 },
       faults: { restart: 1, crash: 1 },
     },
+    { name: "batches", parameters: { nodes: 3, maxElections: 1, requests: 2, entriesMax: 2 } },
     // The deepest known bug of this size needs 23,380 states.
     { name: "long logs", parameters: { nodes: 3, maxElections: 3, requests: 3 }, maxStates: 35_000 },
     { name: "four servers", parameters: { nodes: 4, maxElections: 2, requests: 1 } },

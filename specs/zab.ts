@@ -301,6 +301,13 @@ export default defineSpec({
   checks: [
     { name: "three servers", parameters: { nodes: 3 } },
     ...withNodes(3, FAULT_CHECKS),
+    // The servers may wait forever for one that has crashed.
+    {
+      name: "crash",
+      parameters: { nodes: 3, requests: 1 },
+      faults: { crash: 1, disconnect: 0 },
+      deadlock: false,
+    },
     // The deepest known bug of this size needs 9,036 states.
     { name: "four servers", parameters: { nodes: 4, requests: 1 }, maxStates: 13_500 },
     { name: "liveness", parameters: { nodes: 2, requests: 1, calm: true } },

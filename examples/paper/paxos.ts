@@ -70,10 +70,20 @@ export default defineSpec({
     }),
   },
   checks: [
-    { name: "two servers", parameters: { nodes: 2, ballots: 2 } },
+    { name: "two servers", parameters: { nodes: 2, ballots: 2, slots: 1 } },
     { name: "two slots", parameters: { nodes: 2, ballots: 2, slots: 2 }, reduce: true },
-    { name: "duplicates", parameters: { ballots: 2 }, faults: { duplication: 1 }, reduce: true },
-    { name: "restarts", faults: { restart: "any" }, reduce: true },
+    {
+      name: "duplicates",
+      parameters: { nodes: 3, ballots: 2, slots: 1 },
+      faults: { duplication: 1 },
+      reduce: true,
+    },
+    {
+      name: "restarts",
+      parameters: { nodes: 3, ballots: 3, slots: 1 },
+      faults: { restart: "any" },
+      reduce: true,
+    },
   ],
   model(m, p) {
     const nodes = m.orderedIds("node", p.nodes);

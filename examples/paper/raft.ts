@@ -75,7 +75,7 @@ export default defineSpec({
     progress: flag({ default: false, meaning: "adds fairness and the progress properties; use --simulate" }),
   },
   checks: [
-    { name: "two servers", parameters: { nodes: 2, requests: 1 } },
+    { name: "two servers", parameters: { nodes: 2, maxTerm: 2, requests: 1 } },
     {
       name: "five voters",
       parameters: { nodes: 5, maxTerm: 1, requests: 0 },
@@ -83,7 +83,11 @@ export default defineSpec({
       properties: ["ElectionSafety"],
       reduce: true,
     },
-    { name: "any terms", parameters: { maxTerm: "any" }, faults: { restart: "any", duplication: "any" } },
+    {
+      name: "any terms",
+      parameters: { nodes: 3, maxTerm: "any", requests: 2 },
+      faults: { restart: "any", duplication: "any" },
+    },
   ],
   model(m, p) {
     const nodes = m.scalarset("node", p.nodes);

@@ -69,8 +69,13 @@ export default defineSpec({
     }),
   },
   checks: [
-    { name: "one view change", parameters: { maxView: 1, requests: 1 } },
-    { name: "three view changes", parameters: { maxView: 3 }, faults: { duplication: 1 }, reduce: true },
+    { name: "one view change", parameters: { nodes: 3, maxView: 1, requests: 1 } },
+    {
+      name: "three view changes",
+      parameters: { nodes: 3, maxView: 3, requests: 2 },
+      faults: { duplication: 1 },
+      reduce: true,
+    },
   ],
   model(m, p) {
     const nodes = m.orderedIds("replica", p.nodes);

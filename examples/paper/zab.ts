@@ -126,8 +126,8 @@ export default defineSpec({
     progress: flag({ default: false, meaning: "adds fairness and the progress properties; use --simulate" }),
   },
   checks: [
-    { name: "two servers", parameters: { nodes: 2, requests: 1 }, faults: { restart: 1 } },
-    { name: "three epochs", parameters: { maxEpoch: 3, requests: 1 } },
+    { name: "two servers", parameters: { nodes: 2, maxEpoch: 2, requests: 1 }, faults: { restart: 1 } },
+    { name: "three epochs", parameters: { nodes: 3, maxEpoch: 3, requests: 1 } },
   ],
   model(m, p) {
     const nodes = m.scalarset("node", p.nodes);
