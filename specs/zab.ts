@@ -193,16 +193,26 @@ export const ASSUMPTIONS: readonly { readonly holds: (p: Values) => boolean; rea
   })),
 ];
 
+/** With rival leaders or more faults, liveness may need `yields`, so the entries for liveness fix these values. */
+const LIVE = { calm: true, election: "oracle", lazy: false, disconnect: 1, restart: 0 };
+
 /** The entries of `checks` that every variant inherits. */
 export const FAULT_CHECKS: readonly SpecCheck[] = [
   { name: "restart", parameters: { requests: 1 }, faults: { restart: 1, disconnect: 0 } },
   // The deepest known bug of this size needs 55,160 states.
-  { name: "long histories", parameters: { requests: 2 }, faults: { disconnect: 2 }, maxStates: 83_000 },
+  {
+    name: "long histories",
+    parameters: { requests: 2 },
+    faults: { disconnect: 2 },
+    only: "safety",
+    maxStates: 83_000,
+  },
   // The deepest known bug needs 5,888 states. A leader may wait for a timeout, which this model counts as a fault.
   {
     name: "rival leaders",
     parameters: { requests: 0, election: "free", lazy: true },
     faults: { disconnect: 2 },
+    only: "safety",
     deadlock: false,
     maxStates: 9_000,
   },
@@ -306,12 +316,13 @@ export default defineSpec({
       name: "crash",
       parameters: { nodes: 3, requests: 1 },
       faults: { crash: 1, disconnect: 0 },
+      only: "safety",
       deadlock: false,
     },
     // The deepest known bug of this size needs 9,036 states.
     { name: "four servers", parameters: { nodes: 4, requests: 1 }, maxStates: 13_500 },
-    { name: "liveness", parameters: { nodes: 2, requests: 1, calm: true } },
-    { name: "rejoining", parameters: { nodes: 3, requests: 0, calm: true } },
+    { name: "liveness", parameters: { nodes: 2, requests: 1, ...LIVE } },
+    { name: "rejoining", parameters: { nodes: 3, requests: 0, ...LIVE } },
   ],
   model: (m, p) => declareZab(m, p, null),
 });

@@ -36,9 +36,9 @@ test.for([
 
 test.for([
   "specs/raft.ts --nodes 5 fails with vote-granted-twice",
-  "specs/raft.ts --set maxElections=3 --set requests=3 fails with log-length-alone-on-vote",
-  "specs/raft.ts --faults powerLoss=1,duplication=1 fails with entries-not-synced",
+  "specs/raft.ts --set maxElections=3 --set requests=3 --one-model fails with log-length-alone-on-vote",
+  "specs/raft.ts --faults powerLoss=1,duplication=1 --one-model fails with entries-not-synced",
   "specs/raft-modules.ts --set singleChanges=true --set changes=2 fails with concurrent-changes",
-  "specs/zab.ts passes with longest-history",
-  "specs/zab.ts --set requests=2 --faults restart=1 fails with longest-history",
+  "specs/zab.ts fails with longest-history",
+  "specs/zab.ts --set requests=2 --faults restart=1 --one-model fails with longest-history",
 ])("%s", { tags: "costly" }, (name) => expectOutcome(TRIALS.get(name)!));

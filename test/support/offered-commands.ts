@@ -54,13 +54,12 @@ const RAFT_FAULT_BUGS = [
   "compaction-resets-vote",
   "match-index-not-monotone",
 ];
-const RAFT_CORE = "specs/raft.ts --set maxElections=3 --set requests=3";
-const RAFT_FAULTS = "specs/raft.ts --faults powerLoss=1,duplication=1";
+const RAFT_CORE = "specs/raft.ts --set maxElections=3 --set requests=3 --one-model";
+const RAFT_FAULTS = "specs/raft.ts --faults powerLoss=1,duplication=1 --one-model";
 
 /** The bug repetition-refused needs split=true, with which the correct Zab fails too. */
 const ZAB_BUGS = without(ZAB_NAMES, ["none", "repetition-refused"]);
-const ZAB_RESTART_BUGS = ZAB_BUGS.filter((bug) => bug.endsWith("-not-persisted"));
-const ZAB_SAFETY = "specs/zab.ts --set requests=2 --faults restart=1";
+const ZAB_SAFETY = "specs/zab.ts --set requests=2 --faults restart=1 --one-model";
 
 /** The star has no steps between a follower's writes, and no liveness. */
 const STAR_BUGS = [
@@ -173,18 +172,7 @@ const OF_RAFT: readonly Offer[] = [
 const OF_ZAB: readonly Offer[] = [
   { pages: [SPECS, ZAB], command: ZAB_SAFETY, topic: ZAB_BUGS },
   { pages: [SPECS, ZAB], command: "specs/zab.ts --set calm=true", topic: ["commit-by-one-acknowledgement"] },
-  {
-    pages: [ZAB],
-    command: "specs/zab.ts",
-    topic: ZAB_BUGS,
-    misses: [
-      {
-        bugs: ["history-by-epoch-alone", "history-by-zxid-alone", "longest-history"],
-        seenBy: ZAB_SAFETY,
-      },
-      { bugs: ZAB_RESTART_BUGS, called: "those that need a restart", seenBy: ZAB_SAFETY },
-    ],
-  },
+  { pages: [ZAB], command: "specs/zab.ts", topic: ZAB_BUGS, hasSizes: true },
   {
     pages: [ZAB],
     command: "specs/zab.ts --set election=free --set lazy=true --faults disconnect=2",
@@ -232,6 +220,8 @@ export const OFFERS: readonly Offer[] = [...FIVE_NODES, ...OF_RAFT, ...OF_ZAB, .
 /** The specs of these commands have no seeded bug of the topic. */
 export const WITHOUT_SEEDED_BUGS: readonly string[] = [
   "specs/raft.ts --nodes 2 --set calm=true",
+  "specs/raft.ts --nodes 5 --set maxElections=3 --set requests=0 --faults duplication=1 --property ElectionSafety --one-model",
+  "specs/zab.ts --nodes 4",
   "specs/zab.ts --set election=fast",
 ];
 
