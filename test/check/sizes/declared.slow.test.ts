@@ -69,7 +69,7 @@ test("an entry with maxStates claims nothing, and the verdict names it", () => {
   writeSpec({ fields, safe: "sum + busy < 7" });
   const { code, rows, report } = rowsOf();
   expect([code, rows]).toEqual([0, ["nothing-found nodes=4, steps=3", "holds nodes=3"]]);
-  expect(report.summary!.at(-1)!.text).toContain("Not searched to the end: nodes=4, steps=3.");
+  expect(report.summary!.at(-1)!.text.join(" ")).toContain("Not searched to the end: nodes=4, steps=3.");
   writeSpec({ fields: fields.replace("5", "50"), safe: "sum + busy < 7" });
   expect(rowsOf()).toMatchObject({ code: 12, rows: ["violated nodes=4, steps=3"] });
 });

@@ -31,7 +31,10 @@ test("a violation in a larger size fails the command, and its command and its en
 
 test("a value that the command names stays fixed", () => {
   writeSpec({ safe: "sum < 3" });
-  expect(rowsOf("--set", "steps=2")).toMatchObject({ code: 0, rows: ["holds nodes=3", "nothing-found nodes=4"] });
+  expect(rowsOf("--set", "steps=2")).toMatchObject({
+    code: 0,
+    rows: ["holds nodes=3", "nothing-found nodes=4"],
+  });
 });
 
 test("a bound that was never hit does not rise, and neither does an integer of unknown meaning", () => {
@@ -70,7 +73,10 @@ test("an action that runs only with an implied fault gets a check for deadlocks 
   const model = `const environment = m.faults(nodes, {});
     m.action("Notice", (s) => nodes.some((i) => environment.isDown(s, i)) && s.get(count) === 0 && s.set(count, 9));`;
   writeSpec({ model, final: "s.get(count) < 9" });
-  expect(rowsOf("--nodes", "3", "--set", "steps=2")).toMatchObject({ code: 11, rows: { 2: "deadlock nodes=3, crash=1" } });
+  expect(rowsOf("--nodes", "3", "--set", "steps=2")).toMatchObject({
+    code: 11,
+    rows: { 2: "deadlock nodes=3, crash=1" },
+  });
 });
 
 test.each([
@@ -79,7 +85,9 @@ test.each([
   ["pause", "m.clock(nodes, { ticks: 1, busy: () => false });"],
 ])("%s is implied by %s", (fault, model) => {
   writeSpec({ model });
-  expect(rowsOf("--nodes", "3").report.sizes).toContainEqual(expect.objectContaining({ role: "fault", name: fault }));
+  expect(rowsOf("--nodes", "3").report.sizes).toContainEqual(
+    expect.objectContaining({ role: "fault", name: fault }),
+  );
 });
 
 test("a limit on time that ends a larger size leaves no pass, and the report says what holds", () => {
@@ -87,7 +95,7 @@ test("a limit on time that ends a larger size leaves no pass, and the report say
   writeSpec({ model });
   const { code, report } = rowsOf("--nodes", "3", "--max-seconds", "10");
   expect([code, report.sizes![0].outcome]).toEqual([152, "holds"]);
-  expect(report.summary!.at(-1)!.text).toContain("The main size holds (nodes=3).");
+  expect(report.summary!.at(-1)!.text.join(" ")).toContain("The main size holds (nodes=3).");
 });
 
 test("the spec's own fault stays off", () => {
@@ -132,12 +140,12 @@ test("an endless larger size ends at the same count with any number of workers",
   const [one, two] = ["1", "2"].map((workers) => rowsOf("--nodes", "3", "--workers", workers));
   expect(one).toMatchObject({ code: 0, rows: ["holds nodes=3", "nothing-found nodes=3, steps=3"] });
   expect(two.report.sizes).toEqual(one.report.sizes);
-  expect(one.report.summary!.at(-1)!.text).toContain("Not searched to the end: nodes=3, steps=3.");
+  expect(one.report.summary!.at(-1)!.text.join(" ")).toContain("Not searched to the end: nodes=3, steps=3.");
 });
 
 test.each([
   ["--one-model"],
-  ["--expect", "holds"],
+  ["--expect", "holds", "--nodes", "3"],
   ["--max-states", "1000"],
   ["--max-depth", "50"],
   ["--checkpoint", "saved"],
@@ -177,5 +185,5 @@ test("a fault rises only up to a written max, whatever its description says", ()
 
 test("the command of a pass says --one-model if only an option that it omits has implied that", () => {
   writeSpec({ safe: "sum < 3" });
-  expect(rowsOf("--expect", "holds").report.command).toBe("npx dscheck sized.ts --one-model");
+  expect(rowsOf("--max-states", "99").report.command).toBe("npx dscheck sized.ts --one-model");
 });

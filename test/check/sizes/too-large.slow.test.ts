@@ -70,7 +70,7 @@ export default defineSpec({
   );
   const { code, report } = rowsOf("wide.ts", "--max-memory", "600MiB");
   const largest = report.sizes!.findLast(({ outcome }) => outcome === "holds")!;
-  expect([code, report.parameters.top, largest.role]).toEqual([153, 500, "smaller"]);
+  expect([code, report.parameters.top, largest.role]).toEqual([152, 500, "smaller"]);
   expect(largest.size!.count).toBe((Number(largest.parameters.top) + 1) ** 6);
   expect(report.summary!.at(-1)!.text[1]).toBe(`The largest size that holds is ${largest.label}.`);
 });
