@@ -9,7 +9,7 @@ import type { ReportInput } from "../../report/formats/report-input.ts";
 import { notesInWords, type ReportedNote } from "../../report/notes.ts";
 import { causesInWords } from "../../report/text/findings.ts";
 import { resizedInWords, toleratedInWords, walksInWords } from "../../report/text/simulation-text.ts";
-import { sizesInWords } from "../../report/text/sizes-text.ts";
+import { sizeRowText, sizesInWords } from "../../report/text/sizes-text.ts";
 import type { Paint } from "../../report/text/style.ts";
 import { originOf } from "../../report/text/trace-origin.ts";
 import { violationLines } from "../../report/text/trace-text.ts";
@@ -130,6 +130,7 @@ function detailsInWords({ input, changed, caveats = [] }: CiRow): string[] {
   const { assumed } = conclusionOf(input.run, input.result);
   return [
     ...resizedInWords(input.run, input.result),
+    ...(input.run.sizes?.rows ?? []).map(sizeRowText),
     ...otherSizesInWords(input),
     // Beside a counterexample, it does not matter what else was checked.
     ...(input.result.violations.length > 0 ? [] : skippingInWords(input)),
