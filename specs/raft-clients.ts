@@ -44,6 +44,8 @@ export default defineSpec({
     linearizable: flag({ default: false, meaning: "check that the results of operations are linearizable" }),
     bug: choice(BUG_NAMES, { default: "none", meaning: "a seeded bug of the protocol; see raft/bugs.ts" }),
   },
+  // By default a server executes a retried operation again, as MicroRaft documents; see bugs/microraft-3.ts.
+  notTolerated: ["retries"],
   model(m, p) {
     const nodes = m.scalarset("node", p.nodes);
     const paper = paperRules(nodes);

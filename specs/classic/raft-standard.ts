@@ -130,6 +130,8 @@ export default defineSpec({
     maxElections: integer({ default: 2, max: 10, meaning: "total number of elections that may start" }),
     maxRestarts: faultBudget({ default: 0, max: 10, meaning: "total number of server restarts" }),
   },
+  // The source assumes that no message arrives twice: a repeated empty request makes a follower drop its entries.
+  notTolerated: ["duplication"],
   model(m, p) {
     const nodes = m.scalarset("nodes", p.nodes);
     const values = m.scalarset("values", p.values);
