@@ -45,6 +45,8 @@ export default defineSpec({
     readsFence: flag({ default: false, meaning: "the repair: a recovery read fences the bookie" }),
   },
   assumptions: [{ holds: (p) => p.ackQuorum <= p.nodes, meaning: "ackQuorum must not exceed nodes" }],
+  // Each request travels over TCP and gets one reply, so a client counts replies without looking for repeated ones.
+  notTolerated: ["duplication"],
   model(m, p) {
     const bookies = m.scalarset("bookie", p.nodes);
     const clients = m.orderedIds("client", ["writer", "recoverer"]);

@@ -40,6 +40,8 @@ export default defineSpec({
     diskLoss: faultBudget({ default: 1, meaning: "followers that fail and lose their disk" }),
     checksEpoch: flag({ default: false, meaning: "the repair: the controller checks the broker epoch" }),
   },
+  // Each request travels over TCP and gets one reply. The leader would mistake a second refusal for that of its next request.
+  notTolerated: ["duplication"],
   model(m, p) {
     const brokers = m.scalarset("broker", p.nodes);
     const controllers = m.scalarset("controller", 1);
