@@ -32,7 +32,7 @@ import { workOfPass } from "./work-limit.ts";
  */
 const WORK = { fault: 3.5, first: 1, rest: 4 };
 
-/** The joint size is searched only if no row before it has needed more work, or if one has enabled an idle action. */
+/** A size beyond the neighbours is searched only if no row has needed more work, or if one has enabled an idle action. */
 const SMALL_ROW_WORK = 0.75;
 
 /** Up to this many states, a search costs little more than its start. It may then try any number of a fault first. */
@@ -104,7 +104,7 @@ class Look {
     this.#workOfPass = workOfPass(main.result);
   }
 
-  /** Every neighbour comes first. Then one size joins the faults and bounds that have ended, and the others get the rest of the work. */
+  /** Every neighbour comes first. Small ones lead to a few further sizes, and the unfinished ones get the rest of the work. */
   async rows(faults: readonly string[], rising: readonly Resizing[]): Promise<EndedRow[]> {
     const workOfFault = Math.max(WORK.fault, this.#workOfPass / faults.length);
     const withFaults = faults.map((name) => this.#withFault(name, workOfFault));
@@ -112,10 +112,12 @@ class Look {
     const withLimits = rising.filter((one) => !isIds(one)).flatMap((one) => this.#first(raised(one)));
     const withIds = rising.filter(isIds).flatMap((one) => this.#first(raised(one)));
     const joinable = await this.#read([...withFaults, ...withLimits]);
-    const together =
-      joinable.length > 1 && this.#isWorthJoining() ? [this.#look(joinable.flat(), WORK.first)] : [];
-    await this.#read(withIds);
-    await this.#read(together, true);
+    const together = joinable.length > 1 && this.#isWorthJoining() ? [this.#look(joinable.flat(), WORK.first)] : [];
+    const endedIds = (await this.#read(withIds)).flat().map(({ name }) => name);
+    // A fourth node raises the majority, so many bugs of quorums need a fifth.
+    const clusters = rising.filter(({ name, role }) => role === "cluster" && endedIds.includes(name));
+    const further = this.#areSmall() ? clusters.map((one) => this.#look(raised(one, 2), WORK.first)) : [];
+    await this.#read([...together, ...further], true);
     if (this.#hasFailed) return this.#rows;
     const workMax = Math.max(WORK.rest, this.#workOfPass) / this.#unfinished.length;
     const again = this.#unfinished.map((changes) => this.#look(changes, WORK.first + workMax));
@@ -132,7 +134,11 @@ class Look {
     const wakesAction = rows.some((row) =>
       enabledIn(row).some((name) => !enabledIn(this.#main).includes(name)),
     );
-    return !this.#hasFailed && (wakesAction || rows.every(({ work }) => work <= SMALL_ROW_WORK));
+    return (!this.#hasFailed && wakesAction) || this.#areSmall();
+  }
+
+  #areSmall(): boolean {
+    return !this.#hasFailed && this.#rows.filter(isSearched).every(({ work }) => work <= SMALL_ROW_WORK);
   }
 
   /** Lists the rows up to the first failure. Returns the sizes that have ended with more states than the main one. */
@@ -141,6 +147,8 @@ class Look {
     for (const { changes, search } of steps) {
       if (this.#hasFailed) break;
       const row = await search;
+      // The spec's own assumptions have refused the values, so they are no size of it.
+      if (row.role === "larger" && !isSearched(row) && row.isRefusedBySpec) continue;
       if (holds(row) && countOf(row as SearchedRow) !== countOf(this.#main)) ended.push(changes);
       if (row.role === "larger" && stopOf(row) === "states" && !isLast) this.#unfinished.push(changes);
       else this.#list(row);
@@ -200,8 +208,8 @@ class Look {
   }
 }
 
-function raised({ name, role, value, step }: Resizing): GivenParameter[] {
-  return changesOf({ [name]: value + step! }, role === "fault" ? [name] : []);
+function raised({ name, role, value, step }: Resizing, steps = 1): GivenParameter[] {
+  return changesOf({ [name]: value + steps * step! }, role === "fault" ? [name] : []);
 }
 
 /** Returns the actions of the protocol that have run. */

@@ -14,12 +14,12 @@ import type { SizedCheck } from "./row.ts";
  * "verdict": the row has every test of a check. "support": it leaves the cross-check and the test of shortcuts to the main size.
  * "look": it only looks for a counterexample, which is replayed. So it needs no audit either.
  */
-export type Purpose = "verdict" | "support" | "look";
+export type RowPurpose = "verdict" | "support" | "look";
 
 /** The row has the options `given`, and its `changes` replace parameters. It shares the files, the resources and the output. */
 export function rowOptions(
   from: CheckedOptions,
-  purpose: Purpose,
+  purpose: RowPurpose,
   given: CheckedOptions["given"],
   changes: readonly GivenParameter[] = [],
 ): CheckedOptions {

@@ -247,16 +247,14 @@ function legend(
   { startAfter }: TracedModel,
 ): string {
   if (trace.length === 1) return "The trace has only this state.";
-  // Say "shortest" only after a full search. A simulation's path is shortest only among the sampled states.
   const end =
     ending !== undefined && repeats(ending, trace.length - 1)
       ? "a loop that violates the property"
       : "a state where the property stays violated";
-  // In a large model, an earlier state of the trace may be stuck too.
-  const target = cannotEnd && origin === "search" ? " to this state" : "";
+  // Say "shortest" only after a full search. Even then, an earlier state may be unable to reach a final state.
   const what =
     ending === undefined
-      ? ORIGIN_IN_WORDS[origin] + target
+      ? ORIGIN_IN_WORDS[origin] + (cannotEnd && origin === "search" ? " to this state" : "")
       : `A ${origin === "search" ? "shortest " : ""}path to ${end}`;
   const faults = trace.filter((step) => step.fault).length;
   const noFaults = startAfter === undefined ? ", without faults" : "";

@@ -77,15 +77,9 @@ export function explained(finding: Finding, context: TraceContext): Explained {
   const steps = context.isSampled ? shortened(path.steps, follow) : path.steps;
   const full = withAllMessages(context.engine, path.start, steps, {
     compare: (a, b) => compareSteps(context, a, b),
-    isEnd: (ids) =>
-      finding.check !== null || whyStuck(finding, context) !== null || endsSo(finding, context, ids),
+    isEnd: (ids) => finding.check !== null || context.whyStuck !== null || endsSo(finding, context, ids),
   });
   return describe(finding, context, full);
-}
-
-/** With `--continue`, a search may have other findings beside the state that reaches no final state. */
-function whyStuck({ kind }: Finding, context: TraceContext): string | null {
-  return kind === "deadlock" ? context.whyStuck : null;
 }
 
 /** Follows the marks along a shortest path to the finding. Prefers paths with fewer faults. */
@@ -335,11 +329,11 @@ function describe(finding: Finding, context: TraceContext, { start, steps }: Enc
     ...(failureName !== finding.name && { failureName }),
     ...(finding.kind === "invariant" && finding.check!.property!.isInitial ? { isInitial: true } : {}),
     ...(asked === "constraint" || asked === "premise" ? { question: asked } : {}),
-    ...(whyStuck(finding, context) !== null && { cannotEnd: true }),
+    ...(context.whyStuck !== null && { cannotEnd: true }),
     instance,
     message:
       error?.message ??
-      whyStuck(finding, context) ??
+      context.whyStuck ??
       (finding.kind === "deadlock" ? context.transitions.deadlocks.whyStuck(states.at(-1)!) : null) ??
       (explain ? stepper.look(before, (s) => stepper.look(after, (t) => explain(s, t))) : ""),
     ...(finding.kind === "invariant" && falseConjunctIn(stepper, finding.name, after)),

@@ -113,7 +113,7 @@ export function traceContext({ engine, disk, isOnDisk, resultData, audit }: Work
       return state < first || state >= end ? 0 : memory.marks[state];
     },
     isSampled: resultData.isSampled,
-    whyStuck: whyFoundIsStuck(engine),
+    whyStuck: targetOf(context).kind === "deadlock" ? whyFoundIsStuck(engine) : null,
     audit: audit.audit,
   };
 }

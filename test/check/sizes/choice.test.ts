@@ -66,19 +66,20 @@ describe("after a pass", () => {
   }
   const PROFILE = { impliedFaults: ["restart"], resizings: [bound("terms"), NODES] };
 
-  test("the faults come first, then each neighbour, and then one size with the faults and bounds together", async () => {
+  test("the faults come first, then each neighbour, then the faults and bounds together, and a further node", async () => {
     expect((await searched(PROFILE)).rows).toEqual([
       "fault restart=1",
       "larger terms=3",
       "larger nodes=4",
       "larger restart=1 terms=3",
+      "larger nodes=5",
     ]);
   });
 
   test("no size contains an unfinished one, which gets the rest of the work", async () => {
     const { begun, limits } = await searched(PROFILE, { "larger terms=3": { stop: "states" } });
-    expect(begun).toEqual(["fault restart=1", "larger terms=3", "larger nodes=4", "larger terms=3"]);
-    expect(limits[3]).toBeGreaterThan(4 * limits[1]);
+    expect(begun).toEqual(["fault restart=1", "larger terms=3", "larger nodes=4", "larger nodes=5", "larger terms=3"]);
+    expect(limits[4]).toBeGreaterThan(4 * limits[1]);
   });
 
   test("the first failure in that order ends the rows", async () => {
@@ -96,7 +97,7 @@ describe("after a pass", () => {
     const rowsWith = async (parameters) =>
       (await searched(PROFILE, {}, { entries: [recordedRow({ parameters })] })).rows;
     expect(await rowsWith({ restart: 1, nodes: 5, terms: 1 })).toEqual(["larger terms=3"]);
-    expect(await rowsWith({ restart: 1, nodes: 5, preVote: true })).toHaveLength(4);
+    expect(await rowsWith({ restart: 1, nodes: 5, preVote: true })).toHaveLength(5);
   });
 
   test.each([
