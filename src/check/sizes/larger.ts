@@ -112,7 +112,8 @@ class Look {
     const withLimits = rising.filter((one) => !isIds(one)).flatMap((one) => this.#first(raised(one)));
     const withIds = rising.filter(isIds).flatMap((one) => this.#first(raised(one)));
     const joinable = await this.#read([...withFaults, ...withLimits]);
-    const together = joinable.length > 1 && this.#isWorthJoining() ? [this.#look(joinable.flat(), WORK.first)] : [];
+    const together =
+      joinable.length > 1 && this.#isWorthJoining() ? [this.#look(joinable.flat(), WORK.first)] : [];
     const endedIds = (await this.#read(withIds)).flat().map(({ name }) => name);
     // A fourth node raises the majority, so many bugs of quorums need a fifth.
     const clusters = rising.filter(({ name, role }) => role === "cluster" && endedIds.includes(name));

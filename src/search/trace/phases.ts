@@ -101,7 +101,8 @@ function reportTarget(context: WorkerContext): void {
   if (path !== null) context.failed.push({ place, path });
 }
 
-export function traceContext({ engine, disk, isOnDisk, resultData, audit }: WorkerContext): TraceContext {
+export function traceContext(context: WorkerContext): TraceContext {
+  const { engine, disk, isOnDisk, resultData, audit } = context;
   const { model, memory, parts, transitions, checks, findings, space } = engine;
   return {
     ...{ engine, model, memory, parts, transitions, checks, findings, space },

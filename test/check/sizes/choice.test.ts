@@ -1,18 +1,19 @@
 /** The choice of rows, on recorded results. No search runs. */
 import { describe, expect, test } from "vitest";
-import { checkOptions } from "../../../src/check/options/options.ts";
+import { checkOptions, type RawOptions } from "../../../src/check/options/options.ts";
 import { decidingRow, sizesOf } from "../../../src/check/sizes/decide.ts";
 import { searchForEvidence } from "../../../src/check/sizes/evidence.ts";
 import { searchLarger } from "../../../src/check/sizes/larger.ts";
 import { planOf } from "../../../src/check/sizes/plan.ts";
-import { valuesOf } from "../../../src/check/sizes/row.ts";
+import { type PlannedRow, type SearchedRow, valuesOf } from "../../../src/check/sizes/row.ts";
+import type { SpecCheck } from "../../../src/spec/checks.ts";
 import { recordedRow, sourceOf, wordsOf } from "./recorded.ts";
 
-const bound = (name) => ({ name, role: "bound", value: 2, step: 1, limits: [name] });
+const bound = (name: string) => ({ name, role: "bound", value: 2, step: 1, limits: [name] });
 const NODES = { name: "nodes", role: "cluster", value: 3, step: 1, limits: [] };
 
 describe("the entries of checks", () => {
-  const planned = (command, ...entries) => {
+  const planned = (command: RawOptions, ...entries: SpecCheck[]) => {
     const asked = checkOptions(command, "program");
     const defaults = { nodes: 5, terms: 2, bug: false };
     const checks = entries.map((entry) => ({
@@ -24,9 +25,9 @@ describe("the entries of checks", () => {
       parameters: { ...defaults, ...valuesOf(asked.parameters) },
       checks,
     };
-    return planOf(asked, run).map(({ row }) => row);
+    return planOf(asked, run).map(({ row }) => row as PlannedRow);
   };
-  const words = (rows) => rows.map((row) => (row.options ? wordsOf(row) : "skipped"));
+  const words = (rows: PlannedRow[]) => rows.map(wordsOf);
 
   test("get the command's values where they name none", () => {
     const entries = [{ faults: { restart: 1 } }, { parameters: { nodes: 2, terms: 1 } }];
@@ -55,7 +56,7 @@ describe("the entries of checks", () => {
 });
 
 describe("after a pass", () => {
-  async function searched(profile, results = {}, { command = {}, entries = [], main = {} } = {}) {
+  async function searched(profile: object, results = {}, { command = {}, entries = [] as SearchedRow[], main = {} } = {}) {
     const source = sourceOf(command, profile, results);
     const rows = await searchLarger(source, recordedRow({ options: source.asked, ...main }), entries);
     return {
@@ -78,8 +79,14 @@ describe("after a pass", () => {
 
   test("no size contains an unfinished one, which gets the rest of the work", async () => {
     const { begun, limits } = await searched(PROFILE, { "larger terms=3": { stop: "states" } });
-    expect(begun).toEqual(["fault restart=1", "larger terms=3", "larger nodes=4", "larger nodes=5", "larger terms=3"]);
-    expect(limits[4]).toBeGreaterThan(4 * limits[1]);
+    expect(begun).toEqual([
+      "fault restart=1",
+      "larger terms=3",
+      "larger nodes=4",
+      "larger nodes=5",
+      "larger terms=3",
+    ]);
+    expect(limits[4]).toBeGreaterThan(4 * limits[1]!);
   });
 
   test("the first failure in that order ends the rows", async () => {
@@ -94,7 +101,7 @@ describe("after a pass", () => {
   });
 
   test("an entry takes the place of a row only if it has that fault or a higher value, in the same protocol", async () => {
-    const rowsWith = async (parameters) =>
+    const rowsWith = async (parameters: Record<string, number | boolean>) =>
       (await searched(PROFILE, {}, { entries: [recordedRow({ parameters })] })).rows;
     expect(await rowsWith({ restart: 1, nodes: 5, terms: 1 })).toEqual(["larger terms=3"]);
     expect(await rowsWith({ restart: 1, nodes: 5, preVote: true })).toHaveLength(5);
@@ -117,7 +124,7 @@ describe("after a pass", () => {
 describe("an action that the main size never enables", () => {
   const asked = checkOptions({}, "program");
   const main = recordedRow({ idle: ["Recover"] });
-  const settledBy = (other) => sizesOf([main, other], main, asked).settled;
+  const settledBy = (other: SearchedRow) => sizesOf([main, other], main, asked).settled;
 
   test("is settled by an entry of the same protocol, but by no row that checks less", () => {
     expect(settledBy(recordedRow({ role: "declared" }))).toEqual(["never-enabled:Recover"]);
@@ -128,7 +135,7 @@ describe("an action that the main size never enables", () => {
 
   test("gets one full check, of the first size in which it runs", async () => {
     const source = sourceOf({}, {}, {});
-    const withFault = (name, idle) =>
+    const withFault = (name: string, idle: string[]) =>
       recordedRow({
         role: "fault",
         idle,
@@ -136,7 +143,7 @@ describe("an action that the main size never enables", () => {
       });
     const rows = [main, withFault("pause", ["Recover"]), withFault("restart", []), withFault("crash", [])];
     const added = await searchForEvidence(source, main, rows);
-    expect(added.map((row) => [wordsOf(row), row.options.search.deadlock])).toEqual([
+    expect(added.map((row) => [wordsOf(row), (row as SearchedRow).options.search.deadlock])).toEqual([
       ["omitted restart=1", true],
     ]);
   });
@@ -145,13 +152,13 @@ describe("an action that the main size never enables", () => {
 test("a row covers the deadlocks of another only if it has its faults", () => {
   const main = recordedRow({});
   const lossy = recordedRow({ role: "declared", parameters: { restart: 1 }, checksDeadlocks: false });
-  const doubtsWith = (...more) =>
+  const doubtsWith = (...more: SearchedRow[]) =>
     sizesOf([main, lossy, ...more], main, main.options).doubts.map(({ name }) => name);
   expect(doubtsWith()).toEqual(["deadlocks"]);
   expect(doubtsWith(recordedRow({ role: "omitted", parameters: { nodes: 2, restart: 1 } }))).toEqual([]);
 });
 
-test.each(["fault", "larger", "smaller", "omitted"])("an error in a row with the role %s decides", (role) => {
+test.each(["fault", "larger", "smaller", "omitted"] as const)("an error in a row with the role %s decides", (role) => {
   const broken = recordedRow({ role, error: "rule" });
   expect(decidingRow([recordedRow({}), broken])).toBe(broken);
 });

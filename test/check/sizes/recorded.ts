@@ -1,9 +1,22 @@
 /** Rows with made-up results, and a source that returns them in place of searches. */
-import { checkOptions } from "../../../src/check/options/options.ts";
-import { valuesOf } from "../../../src/check/sizes/row.ts";
+import { checkOptions, type RawOptions } from "../../../src/check/options/options.ts";
+import { type EndedRow, type PlannedRow, type SearchedRow, valuesOf } from "../../../src/check/sizes/row.ts";
+import type { RowSource } from "../../../src/check/sizes/row-runner.ts";
+import type { Profile } from "../../../src/check/trials/questions/profile.ts";
 
 const FAULTS = ["restart", "pause", "crash"];
 const ACTIONS = ["Vote", "Recover"];
+
+export interface Recorded extends Partial<PlannedRow> {
+  readonly parameters?: Record<string, number | string | boolean>;
+  readonly states?: number;
+  readonly stop?: string;
+  readonly fails?: boolean;
+  readonly error?: string;
+  /** The actions that are never enabled. */
+  readonly idle?: readonly string[];
+  readonly checksDeadlocks?: boolean;
+}
 
 /** The model has 3 nodes, a bound `terms` that is hit, a bound `spare` that is not, and one invariant. */
 export function recordedRow({
@@ -16,8 +29,8 @@ export function recordedRow({
   idle = [],
   checksDeadlocks = options.search.deadlock,
   ...planned
-}) {
-  const parameters = { nodes: 3, terms: 2, preVote: false, ...given };
+}: Recorded): SearchedRow {
+  const parameters: Record<string, unknown> = { nodes: 3, terms: 2, preVote: false, ...given };
   const faults = FAULTS.filter((name) => parameters[name]).map((name) => ({ name, kind: "fault", limit: 1 }));
   const properties = [{ name: "Safe", kind: "invariant" }];
   const actions = ACTIONS.map((name) => ({ name, location: null }));
@@ -45,21 +58,23 @@ export function recordedRow({
     failure: error ? { kind: error } : null,
     specWarnings: [],
   };
-  return { role: "main", options, run, result, work: 0.5, ...planned };
+  return { role: "main", options, run, result, work: 0.5, ...planned } as unknown as SearchedRow;
 }
 
 /** Such as `larger nodes=4`. */
-export function wordsOf({ role, options }) {
+export function wordsOf(row: EndedRow | PlannedRow): string {
+  if (!("options" in row)) return "skipped";
+  const { role, options } = row;
   return [role, ...options.parameters.map(({ name, value }) => `${name}=${value}`).sort()].join(" ");
 }
 
 /** `results` has the rows that do not simply hold, by their words. */
-export function sourceOf(command, profile, results) {
-  const begun = [];
+export function sourceOf(command: RawOptions, profile: object, results: Record<string, Recorded>): RowSource & { begun: PlannedRow[] } {
+  const begun: PlannedRow[] = [];
   return {
     begun,
     asked: { ...checkOptions(command, "program"), sizes: "several" },
-    profileOf: async () => profile,
+    profileOf: async () => profile as Profile,
     announce: () => {},
     attempt: async (row) => {
       begun.push(row);
