@@ -2,7 +2,6 @@
 
 import { EXIT, UserError } from "../../base/errors.ts";
 import type { RunInfo } from "../../report/run-info.ts";
-import { errorData } from "../errors/error-data.ts";
 import { searchMainSize } from "./main-size.ts";
 import { cheapFirst, type Planned, planOf } from "./plan.ts";
 import { type EndedRow, hasFinding, isSearched, type PlannedRow, type SkippedRow } from "./row.ts";
@@ -75,8 +74,7 @@ async function afterRefusal(
 ): Promise<SkippedRow[]> {
   const skipped = skippedFor(row as PlannedRow, error);
   if (!skipped.isRefusedBySpec) return [skipped];
-  const { code } = errorData(error);
-  if (alone === undefined || (code !== EXIT.assumption && code !== EXIT.option)) throw error;
+  if (alone === undefined) throw error;
   // A variant inherits entries that only look for a bug, and its model may refuse their values.
   const namesProperty = (alone.given.properties ?? alone.given.skipProperties) !== undefined;
   if ((row as PlannedRow).claimsNothing && !namesProperty) return [skipped];

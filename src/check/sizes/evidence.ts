@@ -2,6 +2,7 @@
 
 import { closes, doubtsOf, isAbsence, MAY_BE_STUCK } from "../../report/doubts.ts";
 import { failingNotes, idOfNote, type Note, noteFields } from "../../report/notes.ts";
+import type { GivenParameter } from "../options/option-table.ts";
 import { coversDeadlocks } from "./omitted.ts";
 import {
   type EndedRow,
@@ -47,16 +48,21 @@ export function isSettled(doubt: Note, row: SearchedRow, rows: readonly Searched
 
 function settles(other: SearchedRow, doubt: Note, row: SearchedRow): boolean {
   const lacksIt = (): boolean => !doubtsOfRow(other).some((one) => idOfNote(one) === idOfNote(doubt));
-  const hasLookedAlike = (): boolean =>
-    row.result.properties.every(({ name }) => !hasChecked(row, name) || hasChecked(other, name));
   if (doubt.kind === "unused" || doubt.kind === "unwritten")
-    return isRequired(other) && hasLookedAlike() && lacksIt();
+    return isRequired(other) && checksAsMuch(other, row, () => true) && lacksIt();
   if (doubt.kind === "never-final") return isRequired(other) && other.run.deadlockChecked && lacksIt();
   // Its remedy is a check with a number.
   if (doubt.kind === "any")
     return isRequired(other) && Number.isFinite(other.run.parameters[doubt.name]) && lacksIt();
   if (doubt.kind === "not-checked") return isRequired(other) && closes(other, doubt);
-  return isAbsence(doubt) && closes(other, doubt);
+  // An action that runs only in the other row must meet the invariants there. Its other classes are the spec's choice.
+  const isSafety = (kind: string): boolean => doubt.kind === "never-enabled" && (kind === "invariant" || kind === "step");
+  return isAbsence(doubt) && closes(other, doubt) && checksAsMuch(other, row, isSafety);
+}
+
+/** Whether a row has checked each property of these kinds that another has. */
+function checksAsMuch(row: SearchedRow, other: SearchedRow, isMeant: (kind: string) => boolean): boolean {
+  return other.result.properties.every(({ name, kind }) => !isMeant(kind) || !hasChecked(other, name) || hasChecked(row, name));
 }
 
 function verdictOf({ result }: SearchedRow, property: string): string {
@@ -81,11 +87,11 @@ export async function searchForEvidence(
     isAbsence,
   );
   const added: EndedRow[] = [];
-  for (const row of rows.filter((one) => checksLess(one) && holds(one) && isSameProtocol(main, one))) {
+  for (const row of rows.filter((one) => holds(one) && isSameProtocol(main, one))) {
     const known = [...rows, ...added.filter(isSearched)];
     if (!doubts.some((doubt) => closes(row, doubt) && !isSettled(doubt, main, known))) continue;
     const options = ordinaryOptions(
-      { ...row, options: { ...runner.asked, parameters: row.options.parameters } },
+      { ...row, options: { ...runner.asked, parameters: withOneFault(row) } },
       {},
       [],
     );
@@ -93,4 +99,9 @@ export async function searchForEvidence(
     if (added.some(hasFailed)) break;
   }
   return added;
+}
+
+/** Progress cannot be expected while faults never stop. */
+function withOneFault({ role, name, options }: SearchedRow): GivenParameter[] {
+  return options.parameters.map((one) => (role === "fault" && one.name === name ? { ...one, value: 1 } : one));
 }

@@ -12,16 +12,16 @@ import { ANY, asLimit } from "../../spec/faults/amounts.ts";
 import type { GivenParameter } from "../options/option-table.ts";
 import {
   type EndedRow,
-  faultsOf,
   hasFailed,
   hasFinding,
   holds,
-  isSameProtocol,
   isSearched,
   type SearchedRow,
   type SkippedRow,
+  skippedRow,
   stopOf,
 } from "./row.ts";
+import { entriesLike, faultsToTry } from "./plan.ts";
 import { changesOf, hasSafety, onlySafety, rowOptions } from "./row-options.ts";
 import type { RowSource } from "./row-runner.ts";
 import { workOfPass } from "./work-limit.ts";
@@ -50,14 +50,13 @@ export async function searchLarger(
   main: SearchedRow,
   entries: readonly EndedRow[],
 ): Promise<EndedRow[]> {
-  const profile = hasSafety(main) ? await runner.profileOf(main) : null;
-  if (profile === null) return [];
-  const own = entries.filter(isSearched).filter((row) => isSameProtocol(main, row) && hasSafety(row));
+  if (!hasSafety(main)) return [];
+  const profile = await runner.profileOf(main);
+  if (profile === null) return [{ ...skippedRow(main, "the command has stopped before its other sizes"), role: "larger" }];
+  const own = entriesLike(main, entries.filter(isSearched));
   const raisesOnlyBounds = runner.asked.sizes === "higher-bounds";
   const isNamed = (name: string): boolean => runner.asked.parameters.some((one) => one.name === name);
-  const faults = profile.impliedFaults.filter(
-    (name) => !raisesOnlyBounds && !isNamed(name) && !own.some((row) => faultsOf(row).includes(name)),
-  );
+  const faults = raisesOnlyBounds ? [] : faultsToTry(main, profile.impliedFaults, own);
   const rising = profile.resizings.filter(
     (one) => mayRise(one, main, own) && (raisesOnlyBounds ? one.role === "bound" : !isNamed(one.name)),
   );
@@ -171,14 +170,11 @@ class Look {
 
   #look(changes: Step["changes"], workMax: number): Step {
     const options = rowOptions(this.#main.options, "look", onlySafety(this.#main), changes);
-    return {
-      changes,
-      search: this.#runner.attempt({ role: "larger", options, workMax, claimsNothing: true }),
-    };
+    return stepOf(changes, this.#runner.attempt({ role: "larger", options, workMax, claimsNothing: true }));
   }
 
   #withFault(name: string, workMax: number): Step {
-    return { changes: changesOf({ [name]: 1 }, [name]), search: this.#searchFault(name, workMax) };
+    return stepOf(changesOf({ [name]: 1 }, [name]), this.#searchFault(name, workMax));
   }
 
   /** Any number of a fault replaces one if that has no more states. */
@@ -191,7 +187,9 @@ class Look {
     const mayRepeat =
       REPEATABLE.includes(name) && countOf(this.#main) <= TINY_STATES && !this.#main.result.reduce;
     if (!mayRepeat) return search(1);
-    const any = await search(ANY, STATES_FACTOR_OF_ONE * countOf(this.#main) + 1);
+    // A spec need not allow "any".
+    const any = await search(ANY, STATES_FACTOR_OF_ONE * countOf(this.#main) + 1).catch(() => null);
+    if (any === null) return search(1);
     if (holds(any) && !(any as SearchedRow).claimsNothing) return any;
     const one = await search(1);
     return hasFinding(any) && !hasFailed(one) ? any : one;
@@ -207,6 +205,12 @@ class Look {
     const isInDoubt = failingNotes(noteFields(notes, { isStrict: true, allowed: [] })).length > 0;
     return isInDoubt ? { ...row, claimsNothing: true } : row;
   }
+}
+
+/** The error of a search counts only if no row before it fails. */
+function stepOf(changes: Step["changes"], search: Promise<EndedRow>): Step {
+  void Promise.allSettled([search]);
+  return { changes, search };
 }
 
 function raised({ name, role, value, step }: Resizing, steps = 1): GivenParameter[] {

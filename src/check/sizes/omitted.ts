@@ -43,8 +43,12 @@ interface Omitted {
 /** Returns the further rows that cover what the passing rows have omitted. */
 export async function searchOmitted(runner: RowSource, rows: readonly EndedRow[]): Promise<EndedRow[]> {
   const added: EndedRow[] = [];
+  const withoutEntries = rows.filter(({ role }) => role !== "declared");
   for (const row of rows.filter(isSearched).filter(isRequired).filter(sawAll)) {
-    const isCovered = (): boolean => isNothing(omittedBy(row, [...rows, ...added]));
+    // The main size gets the same rows with and without entries.
+    const known = (): EndedRow[] => (row.role === "declared" ? [...rows, ...added] : [...withoutEntries, ...added.slice(first)]);
+    const first = added.length;
+    const isCovered = (): boolean => isNothing(omittedBy(row, known()));
     if (isCovered()) continue;
     for await (const covering of coveringSizes(runner, row)) {
       added.push(covering);

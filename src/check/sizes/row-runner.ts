@@ -279,15 +279,22 @@ export class RowRunner {
   }
 }
 
-/** Throws unless the error says that the row could not begin. */
+/** These rows try another method, which may refuse a correct spec. */
+const OF_OTHER_METHOD: readonly SizeRow["role"][] = ["reduced", "bug-finder", "progress"];
+
+/** Throws unless the error says that the command has stopped, or that the spec does not accept the row's options. */
 export function skippedFor({ role, name, options }: PlannedRow, error: unknown): SkippedRow {
-  const { code, message } = errorData(error);
-  if (code === EXIT.internal || code === EXIT.system) throw error;
-  const isRefusedBySpec = !(error instanceof NotBegun) && code !== EXIT.interrupted;
+  const { code, message, place } = errorData(error);
+  const parameters = valuesOf(options.parameters);
+  const isRefusedBySpec = code === EXIT.assumption || code === EXIT.option || (code === EXIT.rule && OF_OTHER_METHOD.includes(role));
+  if (!isRefusedBySpec && !(error instanceof NotBegun) && code !== EXIT.interrupted) {
+    if (code === EXIT.internal || role === "main") throw error;
+    throw new UserError(code, `with ${valuesInWords({ parameters }, [])}: ${message}`, place);
+  }
   return {
     role,
     ...(name !== undefined && { name }),
-    parameters: valuesOf(options.parameters),
+    parameters,
     because: message,
     ...(isRefusedBySpec && { isRefusedBySpec }),
   };

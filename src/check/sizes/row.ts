@@ -5,7 +5,6 @@ import type { RunInfo } from "../../report/run-info.ts";
 import type { SizeRow } from "../../report/sizes.ts";
 import type { ParameterAssignment } from "../../search/bounds/declare.ts";
 import type { SearchResult } from "../../search/result.ts";
-import { asLimit } from "../../spec/faults/amounts.ts";
 import type { FailureProgress } from "../attempts/failure-progress.ts";
 import type { LastSearch } from "../attempts/reach-verdict.ts";
 import type { GivenParameter } from "../options/option-table.ts";
@@ -90,8 +89,13 @@ export function hasFailed(row: EndedRow): boolean {
 
 /** Whether a row has the same flags and choices as another. Other values select another protocol. */
 export function isSameProtocol({ run }: SearchedRow, other: SearchedRow): boolean {
-  return Object.entries(run.parameters).every(
-    ([name, value]) => typeof asLimit(value) === "number" || value === other.run.parameters[name],
+  return differsOnlyInSize(run.parameters, other.run.parameters);
+}
+
+/** "any" may also be the name of a choice, so it counts as a size only beside a number. A missing fault is 0. */
+export function differsOnlyInSize(values: ParameterAssignment, others: ParameterAssignment): boolean {
+  return Object.entries(values).every(
+    ([name, value]) => value === others[name] || [value, others[name] ?? 0].some((one) => typeof one === "number"),
   );
 }
 

@@ -12,6 +12,7 @@
 import { judgementOf } from "../../report/conclusion.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
+import { commandFor } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { withoutVerdict } from "../simulate/outcome.ts";
 import { decidingRow, mainRow, sizesOf } from "./decide.ts";
@@ -72,7 +73,9 @@ function reportedRow(runner: RowRunner, rows: readonly EndedRow[]): SearchedRow 
   const isAlone = rows.length === 1 && sizes.doubts.length === 0 && runner.asked.sizes === "one";
   if (isAlone) return deciding;
   const result = isPass ? passOfAll(runner, rows, deciding.result) : deciding.result;
-  return { ...deciding, run: { ...deciding.run, sizes }, result };
+  // The command of the main size alone would pass.
+  const command = isPass && runner.shortage ? commandFor(deciding.run.file, runner.asked, true) : deciding.run.command;
+  return { ...deciding, run: { ...deciding.run, sizes, command }, result };
 }
 
 /** The main size has passed. That is no verdict if time, memory or an interrupt has ended another row. */

@@ -79,9 +79,10 @@ function isLastingFault({ name, role, value }: Classified): boolean {
 }
 
 /** A bound only cuts the search. More faults or ids are another system, for which the protocol may not be meant. */
-function mayRise(spec: Spec, { name, declared, role, value }: Classified): boolean {
+function mayRise(spec: Spec, { name, declared, role, value, sets }: Classified): boolean {
   if (!Number.isFinite(value) || spec.notTolerated.includes(name)) return false;
-  if (role === "bound") return true;
+  // In a spec without ids, a number that also widens the ranges of actions may count its servers.
+  if (role === "bound" && sets.length === 0) return true;
   if (!writtenRange(declared).hasMax) return false;
   // A spec's own fault with whose amount it computes is an assumption, like the f of 3f + 1.
   return role !== "fault" || (value > 0 && (isStandardFault(name) || !hasWord(computesWith(name))));

@@ -56,7 +56,11 @@ describe("the entries of checks", () => {
 });
 
 describe("after a pass", () => {
-  async function searched(profile: object, results = {}, { command = {}, entries = [] as SearchedRow[], main = {} } = {}) {
+  async function searched(
+    profile: object,
+    results = {},
+    { command = {}, entries = [] as SearchedRow[], main = {} } = {},
+  ) {
     const source = sourceOf(command, profile, results);
     const rows = await searchLarger(source, recordedRow({ options: source.asked, ...main }), entries);
     return {
@@ -100,9 +104,21 @@ describe("after a pass", () => {
     expect((await searched({ ...PROFILE, resizings }, {}, { command })).rows).toEqual([]);
   });
 
+  const entryOf = (options: RawOptions, claimsNothing = false) =>
+    recordedRow({ role: "declared", options: checkOptions(options, "program"), claimsNothing });
+
+  test.each([
+    ["only looks for a bug", entryOf({ faults: { restart: 1 } }, true)],
+    ["leaves out an invariant", entryOf({ faults: { restart: 1 }, skipProperties: ["Safe"] })],
+    ["has another choice", entryOf({ faults: { restart: 1 }, set: { storage: "disk" } })],
+  ])("an entry that %s leaves the row of its fault", async (_, entry) => {
+    const main = { parameters: { storage: "any" } };
+    expect((await searched(PROFILE, {}, { entries: [entry], main })).rows[0]).toBe("fault restart=1");
+  });
+
   test("an entry takes the place of a row only if it has that fault or a higher value, in the same protocol", async () => {
     const rowsWith = async (parameters: Record<string, number | boolean>) =>
-      (await searched(PROFILE, {}, { entries: [recordedRow({ parameters })] })).rows;
+      (await searched(PROFILE, {}, { entries: [entryOf({ set: parameters })] })).rows;
     expect(await rowsWith({ restart: 1, nodes: 5, terms: 1 })).toEqual(["larger terms=3"]);
     expect(await rowsWith({ restart: 1, nodes: 5, preVote: true })).toHaveLength(5);
   });
@@ -131,6 +147,9 @@ describe("an action that the main size never enables", () => {
     expect(settledBy(recordedRow({ role: "declared", parameters: { preVote: true } }))).toEqual([]);
     expect(settledBy(recordedRow({ role: "declared", claimsNothing: true }))).toEqual([]);
     expect(settledBy(recordedRow({ role: "fault" }))).toEqual([]);
+    const entry = recordedRow({ role: "declared" });
+    const properties = [{ name: "Other", kind: "invariant", verdict: "holds" }] as never;
+    expect(settledBy({ ...entry, result: { ...entry.result, properties } })).toEqual([]);
   });
 
   test("gets one full check, of the first size in which it runs", async () => {
@@ -138,8 +157,9 @@ describe("an action that the main size never enables", () => {
     const withFault = (name: string, idle: string[]) =>
       recordedRow({
         role: "fault",
+        name,
         idle,
-        options: checkOptions({ faults: { [name]: 1 }, deadlock: false }, "program"),
+        options: checkOptions({ faults: { [name]: "any" }, deadlock: false }, "program"),
       });
     const rows = [main, withFault("pause", ["Recover"]), withFault("restart", []), withFault("crash", [])];
     const added = await searchForEvidence(source, main, rows);
@@ -158,7 +178,10 @@ test("a row covers the deadlocks of another only if it has its faults", () => {
   expect(doubtsWith(recordedRow({ role: "omitted", parameters: { nodes: 2, restart: 1 } }))).toEqual([]);
 });
 
-test.each(["fault", "larger", "smaller", "omitted"] as const)("an error in a row with the role %s decides", (role) => {
-  const broken = recordedRow({ role, error: "rule" });
-  expect(decidingRow([recordedRow({}), broken])).toBe(broken);
-});
+test.each(["fault", "larger", "smaller", "omitted"] as const)(
+  "an error in a row with the role %s decides",
+  (role) => {
+    const broken = recordedRow({ role, error: "rule" });
+    expect(decidingRow([recordedRow({}), broken])).toBe(broken);
+  },
+);

@@ -90,6 +90,14 @@ test.each([
   );
 });
 
+test("an error of model() with an implied fault fails the command, and names that fault", () => {
+  const parameters = 'restart: faultBudget({ default: 0, meaning: "restarts" }),';
+  const model = 'm.faults(nodes, { restart: p.restart }); if (p.restart > 0) m.action("Work", (s) => s);';
+  writeSpec({ persistent: true, parameters, model });
+  const { code, stderr } = plain();
+  expect([code, prose(stderr)]).toEqual([150, expect.stringContaining("with restart=1: ")]);
+});
+
 test("a limit on time that ends a larger size leaves no pass, and the report says what holds", () => {
   const model = `m.action("Wait", (s) => { while (p.steps > 2 && s.get(count) >= 0); }, { expected: false });`;
   writeSpec({ model });

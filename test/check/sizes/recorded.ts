@@ -69,7 +69,11 @@ export function wordsOf(row: EndedRow | PlannedRow): string {
 }
 
 /** `results` has the rows that do not simply hold, by their words. */
-export function sourceOf(command: RawOptions, profile: object, results: Record<string, Recorded>): RowSource & { begun: PlannedRow[] } {
+export function sourceOf(
+  command: RawOptions,
+  profile: object,
+  results: Record<string, Recorded>,
+): RowSource & { begun: PlannedRow[] } {
   const begun: PlannedRow[] = [];
   return {
     begun,

@@ -8,7 +8,7 @@ import { type CheckedOptions, checkOptions } from "../../../check/options/option
 import { givenParameters } from "../../../check/options/options-for-spec.ts";
 import { runInfo } from "../../../check/prepare/model-info.ts";
 import { valuesInWords } from "../../../check/sizes/listed-row.ts";
-import { planOf } from "../../../check/sizes/plan.ts";
+import { faultsToTry, planOf } from "../../../check/sizes/plan.ts";
 import { valuesOf } from "../../../check/sizes/row.ts";
 import { changesOf, onlySafety, rowOptions } from "../../../check/sizes/row-options.ts";
 import { impliedFaults } from "../../../spec/faults/implied.ts";
@@ -22,14 +22,15 @@ export function sizesOf(check: CiCheck, loaded: LoadedFile): CiCheck[] {
   const options = checkOptions(optionsOf(check), "program");
   const model = loaded.instantiate(resolved(options));
   const run = { ...runInfo(loaded, model, resolved(options), options), checks: declaredChecksOf(spec) };
+  const isAccepted = (size: CheckedOptions): boolean => orElse(() => loaded.instantiate(resolved(size)), null) !== null;
   const entries = planOf(options, run).flatMap(({ row }) =>
-    row.role === "declared" && "options" in row ? row.options : [],
+    row.role === "declared" && "options" in row && isAccepted(row.options) ? row : [],
   );
-  const withFaults = impliedFaults(model)
-    .filter((name) => !spec.notTolerated.includes(name) && !(name in valuesOf(options.parameters)))
-    .map((name) => rowOptions(options, "support", onlySafety({ run, options }), changesOf({ [name]: 1 })));
-  return [...entries, ...withFaults]
-    .filter((size) => orElse(() => loaded.instantiate(resolved(size)), null) !== null)
+  const implied = impliedFaults(model).filter((name) => !spec.notTolerated.includes(name));
+  const withFaults = faultsToTry({ run, options }, implied, entries).map((name) =>
+    rowOptions(options, "support", onlySafety({ run, options }), changesOf({ [name]: 1 })),
+  );
+  return [...entries.map((row) => row.options), ...withFaults.filter(isAccepted)]
     .map((size) => asCheck(size, check, options));
 }
 
