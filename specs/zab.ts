@@ -193,6 +193,12 @@ export const ASSUMPTIONS: readonly { readonly holds: (p: Values) => boolean; rea
   })),
 ];
 
+/**
+ * A leader that resigns changes its followers in the same step, which the fault `crash` forbids for a server that is down.
+ * A restart after which the server takes no step stands for a crash.
+ */
+export const NOT_MODELLED = ["crash"];
+
 /** With rival leaders or more faults, liveness may need `yields`, so the entries for liveness fix these values. */
 const LIVE = { calm: true, election: "oracle", lazy: false, disconnect: 1, restart: 0 };
 
@@ -311,18 +317,11 @@ export default defineSpec({
   checks: [
     { name: "three servers", parameters: { nodes: 3 } },
     ...withNodes(3, FAULT_CHECKS),
-    // The servers may wait forever for one that has crashed.
-    {
-      name: "crash",
-      parameters: { nodes: 3, requests: 1 },
-      faults: { crash: 1, disconnect: 0 },
-      only: "safety",
-      deadlock: false,
-    },
     // The deepest known bug of this size needs 9,036 states.
     { name: "four servers", parameters: { nodes: 4, requests: 1 }, maxStates: 13_500 },
     { name: "liveness", parameters: { nodes: 2, requests: 1, ...LIVE } },
     { name: "rejoining", parameters: { nodes: 3, requests: 0, ...LIVE } },
   ],
+  notTolerated: NOT_MODELLED,
   model: (m, p) => declareZab(m, p, null),
 });

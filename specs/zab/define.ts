@@ -13,7 +13,7 @@ import {
   withDefaults,
   withOwn,
 } from "../variant/parameters.ts";
-import { ASSUMPTIONS, declareZab, FAULT_CHECKS, PARAMETERS, type Values } from "../zab.ts";
+import { ASSUMPTIONS, declareZab, FAULT_CHECKS, NOT_MODELLED, PARAMETERS, type Values } from "../zab.ts";
 import { type Change, expectKnown, type NoFields, variationOf } from "./change.ts";
 
 export type { Change, EnsembleWith, RulesWith, ServerWith } from "./change.ts";
@@ -48,7 +48,8 @@ export function defineZab<F extends object = NoFields, P extends Parameters = No
   checkOwnParameters(about.name, own, { nodes: PARAMETERS.nodes }, [change]);
   const parameters = withOwn(withDefaults(about.name, PARAMETERS, defaults, "zab.ts"), own);
   const checks = inheritedChecks(FAULT_CHECKS, PARAMETERS, variant);
-  const shared = { ...about, checks, assumptions: aboutPackaged<Values>(ASSUMPTIONS, own) };
+  const notTolerated = [...NOT_MODELLED, ...(variant.notTolerated ?? [])];
+  const shared = { ...about, checks, notTolerated, assumptions: aboutPackaged<Values>(ASSUMPTIONS, own) };
   const model = (m: Model, p: Values, applied: Change | null = null): void => {
     declareZab(m, hidingOwn(p, own), applied && variationOf(about.name, applied));
     declareTakenParameters(m, PARAMETERS, own);

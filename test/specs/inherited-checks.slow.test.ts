@@ -58,7 +58,10 @@ test("an inherited entry leaves the variant's defaults and own parameters alone"
 
 test("a variant inherits no entry with a fault that it does not tolerate", () => {
   const variant = defineZab({ name, notTolerated: ["disconnect"] });
-  expect([valuesOf(variant), variant.notTolerated]).toEqual([[{ requests: 1, restart: 1 }], ["disconnect"]]);
+  expect([valuesOf(variant), variant.notTolerated]).toEqual([
+    [{ requests: 1, restart: 1 }],
+    ["crash", "disconnect"],
+  ]);
 });
 
 test("after a prefix, an inherited entry only adds faults", () => {

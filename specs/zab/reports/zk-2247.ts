@@ -29,8 +29,8 @@ const isServing = (me: ServerFields & Health): boolean => isBroadcasting(me) && 
 export default defineZab<Health, typeof parameters>({
   name: "zk-2247",
   parameters,
-  // No rule lets a leader refuse a request, so Write replaces Request.
-  defaults: { requests: 0, election: "coarse", calm: true },
+  // No rule lets a leader refuse a request, so Write replaces Request. Write does not know of connections that are lost unnoticed.
+  defaults: { requests: 0, election: "coarse", calm: true, lazy: false },
   change: (p) => ({
     fields: { hasLogFailed: false },
     // A server starts new threads for each leader, so an error ends with the epoch.
