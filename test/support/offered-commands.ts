@@ -220,7 +220,7 @@ export const OFFERS: readonly Offer[] = [...FIVE_NODES, ...OF_RAFT, ...OF_ZAB, .
 /** The specs of these commands have no seeded bug of the topic. */
 export const WITHOUT_SEEDED_BUGS: readonly string[] = [
   "specs/raft.ts --nodes 2 --set calm=true",
-  "specs/raft.ts --nodes 5 --set maxElections=3 --set requests=0 --faults duplication=1 --property ElectionSafety --one-model",
+  "specs/raft.ts --nodes 5 --set maxElections=3 --set requests=0 --faults duplication=1 --allow-note never-enabled --one-model",
   "specs/zab.ts --nodes 4",
   "specs/zab.ts --set election=fast",
 ];
