@@ -32,6 +32,12 @@ import { workOfPass } from "./work-limit.ts";
  */
 const WORK = { fault: 3.5, first: 1, rest: 4 };
 
+/** A size beyond the neighbours is searched only if no row has needed more work, or if one has enabled an idle action. */
+const SMALL_ROW_WORK = 0.75;
+
+/** Up to this many states, a search costs little more than its start. It may then try any number of a fault first. */
+const TINY_STATES = 500;
+
 /** These faults leave no lasting damage, so a protocol that tolerates one tolerates any number. */
 const REPEATABLE = ["restart", "duplication"];
 
@@ -98,7 +104,7 @@ class Look {
     this.#workOfPass = workOfPass(main.result);
   }
 
-  /** Every neighbour comes first. Then one size joins the faults and bounds that have ended, and the others get the rest of the work. */
+  /** Every neighbour comes first. Small ones lead to a few further sizes, and the unfinished ones get the rest of the work. */
   async rows(faults: readonly string[], rising: readonly Resizing[]): Promise<EndedRow[]> {
     const workOfFault = Math.max(WORK.fault, this.#workOfPass / faults.length);
     const withFaults = faults.map((name) => this.#withFault(name, workOfFault));
@@ -106,8 +112,13 @@ class Look {
     const withLimits = rising.filter((one) => !isIds(one)).flatMap((one) => this.#first(raised(one)));
     const withIds = rising.filter(isIds).flatMap((one) => this.#first(raised(one)));
     const joinable = await this.#read([...withFaults, ...withLimits]);
-    const together = joinable.length > 1 && !this.#hasFailed ? this.#first(joinable.flat()) : [];
-    await this.#read([...withIds, ...together]);
+    const together =
+      joinable.length > 1 && this.#isWorthJoining() ? [this.#look(joinable.flat(), WORK.first)] : [];
+    const endedIds = (await this.#read(withIds)).flat().map(({ name }) => name);
+    // A fourth node raises the majority, so many bugs of quorums need a fifth.
+    const clusters = rising.filter(({ name, role }) => role === "cluster" && endedIds.includes(name));
+    const further = this.#areSmall() ? clusters.map((one) => this.#look(raised(one, 2), WORK.first)) : [];
+    await this.#read([...together, ...further], true);
     if (this.#hasFailed) return this.#rows;
     const workMax = Math.max(WORK.rest, this.#workOfPass) / this.#unfinished.length;
     const again = this.#unfinished.map((changes) => this.#look(changes, WORK.first + workMax));
@@ -119,12 +130,26 @@ class Look {
     return this.#rows.some(hasFailed);
   }
 
+  #isWorthJoining(): boolean {
+    const rows = this.#rows.filter(isSearched);
+    const wakesAction = rows.some((row) =>
+      enabledIn(row).some((name) => !enabledIn(this.#main).includes(name)),
+    );
+    return (!this.#hasFailed && wakesAction) || this.#areSmall();
+  }
+
+  #areSmall(): boolean {
+    return !this.#hasFailed && this.#rows.filter(isSearched).every(({ work }) => work <= SMALL_ROW_WORK);
+  }
+
   /** Lists the rows up to the first failure. Returns the sizes that have ended with more states than the main one. */
   async #read(steps: readonly Step[], isLast = false): Promise<Step["changes"][]> {
     const ended: Step["changes"][] = [];
     for (const { changes, search } of steps) {
       if (this.#hasFailed) break;
       const row = await search;
+      // The spec's own assumptions have refused the values, so they are no size of it.
+      if (row.role === "larger" && !isSearched(row) && row.isRefusedBySpec) continue;
       if (holds(row) && countOf(row as SearchedRow) !== countOf(this.#main)) ended.push(changes);
       if (row.role === "larger" && stopOf(row) === "states" && !isLast) this.#unfinished.push(changes);
       else this.#list(row);
@@ -163,7 +188,8 @@ class Look {
       const options = rowOptions(this.#main.options, "support", given, changesOf({ [name]: amount }, [name]));
       return this.#unlessInDoubt(await this.#runner.attempt({ role: "fault", name, options, workMax }));
     };
-    const mayRepeat = REPEATABLE.includes(name) && this.#workOfPass < WORK.first && !this.#main.result.reduce;
+    const mayRepeat =
+      REPEATABLE.includes(name) && countOf(this.#main) <= TINY_STATES && !this.#main.result.reduce;
     if (!mayRepeat) return search(1);
     const any = await search(ANY, STATES_FACTOR_OF_ONE * countOf(this.#main) + 1);
     if (holds(any) && !(any as SearchedRow).claimsNothing) return any;
@@ -183,8 +209,14 @@ class Look {
   }
 }
 
-function raised({ name, role, value, step }: Resizing): GivenParameter[] {
-  return changesOf({ [name]: value + step! }, role === "fault" ? [name] : []);
+function raised({ name, role, value, step }: Resizing, steps = 1): GivenParameter[] {
+  return changesOf({ [name]: value + steps * step! }, role === "fault" ? [name] : []);
+}
+
+/** Returns the actions of the protocol that have run. */
+function enabledIn({ run, result }: SearchedRow): string[] {
+  const own = run.declared.actions.filter(({ fault, isBuiltIn }) => !fault && !isBuiltIn);
+  return own.map(({ name }) => name).filter((name) => result.coverage.actions[name]?.enabled > 0);
 }
 
 function countOf({ result }: SearchedRow): number {

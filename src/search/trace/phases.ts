@@ -101,7 +101,8 @@ function reportTarget(context: WorkerContext): void {
   if (path !== null) context.failed.push({ place, path });
 }
 
-export function traceContext({ engine, disk, isOnDisk, resultData, audit }: WorkerContext): TraceContext {
+export function traceContext(context: WorkerContext): TraceContext {
+  const { engine, disk, isOnDisk, resultData, audit } = context;
   const { model, memory, parts, transitions, checks, findings, space } = engine;
   return {
     ...{ engine, model, memory, parts, transitions, checks, findings, space },
@@ -113,7 +114,7 @@ export function traceContext({ engine, disk, isOnDisk, resultData, audit }: Work
       return state < first || state >= end ? 0 : memory.marks[state];
     },
     isSampled: resultData.isSampled,
-    whyStuck: whyFoundIsStuck(engine),
+    whyStuck: targetOf(context).kind === "deadlock" ? whyFoundIsStuck(engine) : null,
     audit: audit.audit,
   };
 }
