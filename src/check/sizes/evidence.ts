@@ -56,13 +56,16 @@ function settles(other: SearchedRow, doubt: Note, row: SearchedRow): boolean {
     return isRequired(other) && Number.isFinite(other.run.parameters[doubt.name]) && lacksIt();
   if (doubt.kind === "not-checked") return isRequired(other) && closes(other, doubt);
   // An action that runs only in the other row must meet the invariants there. Its other classes are the spec's choice.
-  const isSafety = (kind: string): boolean => doubt.kind === "never-enabled" && (kind === "invariant" || kind === "step");
+  const isSafety = (kind: string): boolean =>
+    doubt.kind === "never-enabled" && (kind === "invariant" || kind === "step");
   return isAbsence(doubt) && closes(other, doubt) && checksAsMuch(other, row, isSafety);
 }
 
 /** Whether a row has checked each property of these kinds that another has. */
 function checksAsMuch(row: SearchedRow, other: SearchedRow, isMeant: (kind: string) => boolean): boolean {
-  return other.result.properties.every(({ name, kind }) => !isMeant(kind) || !hasChecked(other, name) || hasChecked(row, name));
+  return other.result.properties.every(
+    ({ name, kind }) => !isMeant(kind) || !hasChecked(other, name) || hasChecked(row, name),
+  );
 }
 
 function verdictOf({ result }: SearchedRow, property: string): string {
@@ -103,5 +106,7 @@ export async function searchForEvidence(
 
 /** Progress cannot be expected while faults never stop. */
 function withOneFault({ role, name, options }: SearchedRow): GivenParameter[] {
-  return options.parameters.map((one) => (role === "fault" && one.name === name ? { ...one, value: 1 } : one));
+  return options.parameters.map((one) =>
+    role === "fault" && one.name === name ? { ...one, value: 1 } : one,
+  );
 }

@@ -10,6 +10,7 @@ import { ACCEPTED, failingNotes, idOfNote, noteFields } from "../../report/notes
 import type { Resizing } from "../../search/bounds/resizing.ts";
 import { ANY, asLimit } from "../../spec/faults/amounts.ts";
 import type { GivenParameter } from "../options/option-table.ts";
+import { entriesLike, faultsToTry } from "./plan.ts";
 import {
   type EndedRow,
   hasFailed,
@@ -21,7 +22,6 @@ import {
   skippedRow,
   stopOf,
 } from "./row.ts";
-import { entriesLike, faultsToTry } from "./plan.ts";
 import { changesOf, hasSafety, onlySafety, rowOptions } from "./row-options.ts";
 import type { RowSource } from "./row-runner.ts";
 import { workOfPass } from "./work-limit.ts";
@@ -52,7 +52,8 @@ export async function searchLarger(
 ): Promise<EndedRow[]> {
   if (!hasSafety(main)) return [];
   const profile = await runner.profileOf(main);
-  if (profile === null) return [{ ...skippedRow(main, "the command has stopped before its other sizes"), role: "larger" }];
+  if (profile === null)
+    return [{ ...skippedRow(main, "the command has stopped before its other sizes"), role: "larger" }];
   const own = entriesLike(main, entries.filter(isSearched));
   const raisesOnlyBounds = runner.asked.sizes === "higher-bounds";
   const isNamed = (name: string): boolean => runner.asked.parameters.some((one) => one.name === name);
@@ -61,7 +62,7 @@ export async function searchLarger(
     (one) => mayRise(one, main, own) && (raisesOnlyBounds ? one.role === "bound" : !isNamed(one.name)),
   );
   const free = rising.filter(({ tiedTo }) => tiedTo === undefined);
-  const rows = await new Look(runner, main).rows(faults, free);
+  const rows = await new Look(runner, main, faults).rows(free);
   return rows.some(hasFailed) ? rows : [...rows, ...rising.flatMap((one) => tiedRow(main, one))];
 }
 
@@ -92,21 +93,23 @@ interface Step {
 class Look {
   readonly #runner: RowSource;
   readonly #main: SearchedRow;
+  readonly #faults: readonly string[];
   readonly #workOfPass: number;
   readonly #rows: EndedRow[] = [];
-  /** The larger sizes whose first search has reached its limit. */
+  /** The sizes whose first search has reached its limit. */
   readonly #unfinished: Step["changes"][] = [];
 
-  constructor(runner: RowSource, main: SearchedRow) {
+  constructor(runner: RowSource, main: SearchedRow, faults: readonly string[]) {
     this.#runner = runner;
+    this.#faults = faults;
     this.#main = main;
     this.#workOfPass = workOfPass(main.result);
   }
 
   /** Every neighbour comes first. Small ones lead to a few further sizes, and the unfinished ones get the rest of the work. */
-  async rows(faults: readonly string[], rising: readonly Resizing[]): Promise<EndedRow[]> {
-    const workOfFault = Math.max(WORK.fault, this.#workOfPass / faults.length);
-    const withFaults = faults.map((name) => this.#withFault(name, workOfFault));
+  async rows(rising: readonly Resizing[]): Promise<EndedRow[]> {
+    const workOfFault = Math.max(WORK.fault, this.#workOfPass / this.#faults.length);
+    const withFaults = this.#faults.map((name) => this.#withFault(name, workOfFault));
     const isIds = ({ role }: Resizing): boolean => role === "cluster" || role === "ids";
     const withLimits = rising.filter((one) => !isIds(one)).flatMap((one) => this.#first(raised(one)));
     const withIds = rising.filter(isIds).flatMap((one) => this.#first(raised(one)));
@@ -150,7 +153,7 @@ class Look {
       // The spec's own assumptions have refused the values, so they are no size of it.
       if (row.role === "larger" && !isSearched(row) && row.isRefusedBySpec) continue;
       if (holds(row) && countOf(row as SearchedRow) !== countOf(this.#main)) ended.push(changes);
-      if (row.role === "larger" && stopOf(row) === "states" && !isLast) this.#unfinished.push(changes);
+      if (stopOf(row) === "states" && !isLast) this.#unfinished.push(changes);
       else this.#list(row);
     }
     return ended;
@@ -170,7 +173,9 @@ class Look {
 
   #look(changes: Step["changes"], workMax: number): Step {
     const options = rowOptions(this.#main.options, "look", onlySafety(this.#main), changes);
-    return stepOf(changes, this.#runner.attempt({ role: "larger", options, workMax, claimsNothing: true }));
+    const [{ name }] = changes;
+    const about = changes.length === 1 && this.#faults.includes(name) ? ({ role: "fault", name } as const) : ({ role: "larger" } as const);
+    return stepOf(changes, this.#runner.attempt({ ...about, options, workMax, claimsNothing: true }));
   }
 
   #withFault(name: string, workMax: number): Step {

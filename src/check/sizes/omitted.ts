@@ -46,7 +46,8 @@ export async function searchOmitted(runner: RowSource, rows: readonly EndedRow[]
   const withoutEntries = rows.filter(({ role }) => role !== "declared");
   for (const row of rows.filter(isSearched).filter(isRequired).filter(sawAll)) {
     // The main size gets the same rows with and without entries.
-    const known = (): EndedRow[] => (row.role === "declared" ? [...rows, ...added] : [...withoutEntries, ...added.slice(first)]);
+    const known = (): EndedRow[] =>
+      row.role === "declared" ? [...rows, ...added] : [...withoutEntries, ...added.slice(first)];
     const first = added.length;
     const isCovered = (): boolean => isNothing(omittedBy(row, known()));
     if (isCovered()) continue;

@@ -11,7 +11,14 @@ import {
 } from "../../spec/selection.ts";
 import { optionsOfEntry } from "../options/declared-checks.ts";
 import { type CheckedOptions, checkOptions, type RawOptions } from "../options/options.ts";
-import { differsOnlyInSize, isRequired, type PlannedRow, type SizedCheck, type SkippedRow, valuesOf } from "./row.ts";
+import {
+  differsOnlyInSize,
+  isRequired,
+  type PlannedRow,
+  type SizedCheck,
+  type SkippedRow,
+  valuesOf,
+} from "./row.ts";
 import { rowOptions } from "./row-options.ts";
 
 export interface Planned extends Pick<DeclaredCheck, "values"> {
@@ -26,18 +33,29 @@ export function namesMoreNodes({ parameters }: SpecCheck, nodes: unknown): boole
 }
 
 /** Returns the entries that may take the place of a row of dscheck's choice: they check the safety of the same protocol. */
-export function entriesLike<Row extends PlannedRow>({ run, options }: SizedCheck, entries: readonly Row[]): Row[] {
+export function entriesLike<Row extends PlannedRow>(
+  { run, options }: SizedCheck,
+  entries: readonly Row[],
+): Row[] {
   const safetyOf = ({ search }: CheckedOptions): string[] =>
-    selectedAmong(run.declared.properties, search.properties).flatMap(({ name, kind }) => (kind === "invariant" || kind === "step" ? name : []));
+    selectedAmong(run.declared.properties, search.properties).flatMap(({ name, kind }) =>
+      kind === "invariant" || kind === "step" ? name : [],
+    );
   return entries.filter((entry) => {
     const own = entry.options.parameters.filter((one) => !options.parameters.includes(one));
-    const checksSafety = entry.options.given.only !== "temporal" && new Set(safetyOf(options)).isSubsetOf(new Set(safetyOf(entry.options)));
+    const checksSafety =
+      entry.options.given.only !== "temporal" &&
+      new Set(safetyOf(options)).isSubsetOf(new Set(safetyOf(entry.options)));
     return checksSafety && differsOnlyInSize(valuesOf(own), run.parameters);
   });
 }
 
 /** Returns the implied faults that need a row: the command does not name them, and no entry must hold with them. */
-export function faultsToTry(main: SizedCheck, implied: readonly string[], entries: readonly PlannedRow[]): string[] {
+export function faultsToTry(
+  main: SizedCheck,
+  implied: readonly string[],
+  entries: readonly PlannedRow[],
+): string[] {
   const required = entriesLike(main, entries).filter(isRequired);
   const isOn = (name: string): boolean => required.some(({ options }) => valuesOf(options.parameters)[name]);
   return implied.filter((name) => !(name in valuesOf(main.options.parameters)) && !isOn(name));

@@ -73,7 +73,10 @@ export function hasSafety(size: SizedCheck): boolean {
   const goals = size.run.declared.properties
     .filter(({ kind }) => kind === "reachable")
     .map(({ name }) => name);
-  const hasOnlyAssertions = size.run.hasAssertions === true && !isNameList(size.options.search.properties) && size.options.given.only !== "temporal";
+  const hasOnlyAssertions =
+    size.run.hasAssertions === true &&
+    !isNameList(size.options.search.properties) &&
+    size.options.given.only !== "temporal";
   return hasOnlyAssertions || selectedNames(size, false).some((name) => !goals.includes(name));
 }
 

@@ -286,7 +286,10 @@ const OF_OTHER_METHOD: readonly SizeRow["role"][] = ["reduced", "bug-finder", "p
 export function skippedFor({ role, name, options }: PlannedRow, error: unknown): SkippedRow {
   const { code, message, place } = errorData(error);
   const parameters = valuesOf(options.parameters);
-  const isRefusedBySpec = code === EXIT.assumption || code === EXIT.option || (code === EXIT.rule && OF_OTHER_METHOD.includes(role));
+  const isRefusedBySpec =
+    code === EXIT.assumption ||
+    code === EXIT.option ||
+    (code === EXIT.rule && OF_OTHER_METHOD.includes(role));
   if (!isRefusedBySpec && !(error instanceof NotBegun) && code !== EXIT.interrupted) {
     if (code === EXIT.internal || role === "main") throw error;
     throw new UserError(code, `with ${valuesInWords({ parameters }, [])}: ${message}`, place);

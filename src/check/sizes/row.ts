@@ -95,7 +95,8 @@ export function isSameProtocol({ run }: SearchedRow, other: SearchedRow): boolea
 /** "any" may also be the name of a choice, so it counts as a size only beside a number. A missing fault is 0. */
 export function differsOnlyInSize(values: ParameterAssignment, others: ParameterAssignment): boolean {
   return Object.entries(values).every(
-    ([name, value]) => value === others[name] || [value, others[name] ?? 0].some((one) => typeof one === "number"),
+    ([name, value]) =>
+      value === others[name] || [value, others[name] ?? 0].some((one) => typeof one === "number"),
   );
 }
 

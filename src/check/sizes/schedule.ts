@@ -74,7 +74,8 @@ function reportedRow(runner: RowRunner, rows: readonly EndedRow[]): SearchedRow 
   if (isAlone) return deciding;
   const result = isPass ? passOfAll(runner, rows, deciding.result) : deciding.result;
   // The command of the main size alone would pass.
-  const command = isPass && runner.shortage ? commandFor(deciding.run.file, runner.asked, true) : deciding.run.command;
+  const command =
+    isPass && runner.shortage ? commandFor(deciding.run.file, runner.asked, true) : deciding.run.command;
   return { ...deciding, run: { ...deciding.run, sizes, command }, result };
 }
 

@@ -93,6 +93,11 @@ describe("after a pass", () => {
     expect(limits[4]).toBeGreaterThan(4 * limits[1]!);
   });
 
+  test("an unfinished fault gets that work too, and then only looks for a bug", async () => {
+    const { begun } = await searched({ ...PROFILE, resizings: [] }, { "fault restart=1": { stop: "states" } });
+    expect(begun).toEqual(["fault restart=1", "fault restart=1"]);
+  });
+
   test("the first failure in that order ends the rows", async () => {
     const results = { "larger terms=3": { fails: true }, "larger nodes=4": { fails: true } };
     expect((await searched(PROFILE, results)).rows).toEqual(["fault restart=1", "larger terms=3"]);

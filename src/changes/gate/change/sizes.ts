@@ -22,7 +22,8 @@ export function sizesOf(check: CiCheck, loaded: LoadedFile): CiCheck[] {
   const options = checkOptions(optionsOf(check), "program");
   const model = loaded.instantiate(resolved(options));
   const run = { ...runInfo(loaded, model, resolved(options), options), checks: declaredChecksOf(spec) };
-  const isAccepted = (size: CheckedOptions): boolean => orElse(() => loaded.instantiate(resolved(size)), null) !== null;
+  const isAccepted = (size: CheckedOptions): boolean =>
+    orElse(() => loaded.instantiate(resolved(size)), null) !== null;
   const entries = planOf(options, run).flatMap(({ row }) =>
     row.role === "declared" && "options" in row && isAccepted(row.options) ? row : [],
   );
@@ -30,8 +31,9 @@ export function sizesOf(check: CiCheck, loaded: LoadedFile): CiCheck[] {
   const withFaults = faultsToTry({ run, options }, implied, entries).map((name) =>
     rowOptions(options, "support", onlySafety({ run, options }), changesOf({ [name]: 1 })),
   );
-  return [...entries.map((row) => row.options), ...withFaults.filter(isAccepted)]
-    .map((size) => asCheck(size, check, options));
+  return [...entries.map((row) => row.options), ...withFaults.filter(isAccepted)].map((size) =>
+    asCheck(size, check, options),
+  );
 }
 
 function asCheck({ given, parameters }: CheckedOptions, check: CiCheck, main: CheckedOptions): CiCheck {
