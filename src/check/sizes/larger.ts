@@ -33,7 +33,7 @@ import { workOfPass } from "./work-limit.ts";
 const WORK = { fault: 3.5, first: 1, rest: 4 };
 
 /** A size beyond the neighbours is searched only if no row has needed more work, or if one has enabled an idle action. */
-const SMALL_ROW_WORK = 0.75;
+const SMALL_ROW_WORK = 0.6;
 
 /** Up to this many states, a search costs little more than its start. It may then try any number of a fault first. */
 const TINY_STATES = 500;
@@ -174,7 +174,10 @@ class Look {
   #look(changes: Step["changes"], workMax: number): Step {
     const options = rowOptions(this.#main.options, "look", onlySafety(this.#main), changes);
     const [{ name }] = changes;
-    const about = changes.length === 1 && this.#faults.includes(name) ? ({ role: "fault", name } as const) : ({ role: "larger" } as const);
+    const about =
+      changes.length === 1 && this.#faults.includes(name)
+        ? ({ role: "fault", name } as const)
+        : ({ role: "larger" } as const);
     return stepOf(changes, this.#runner.attempt({ ...about, options, workMax, claimsNothing: true }));
   }
 

@@ -94,7 +94,10 @@ describe("after a pass", () => {
   });
 
   test("an unfinished fault gets that work too, and then only looks for a bug", async () => {
-    const { begun } = await searched({ ...PROFILE, resizings: [] }, { "fault restart=1": { stop: "states" } });
+    const { begun } = await searched(
+      { ...PROFILE, resizings: [] },
+      { "fault restart=1": { stop: "states" } },
+    );
     expect(begun).toEqual(["fault restart=1", "fault restart=1"]);
   });
 
