@@ -167,8 +167,8 @@ async function withBugFinder(
   finding.then((rows) => rows.some(hasFinding) && search.cancel(), search.cancel);
   const own = await searched;
   if (!lacksRoom(own)) ending.abort();
-  const found = await finding;
   if (stopOf(own) === undefined) return [own];
+  const found = await finding;
   return found.some(hasFinding) ? found : [...found, own];
 }
 
