@@ -119,7 +119,7 @@ test("the spec in README.md holds once its votes are persistent", ({ onTestFinis
   onTestFinished(() => project.remove());
   const { exitCode, sizes } = project.check(["election.ts", "--workers", "1"]);
   expect(exitCode).toBe(0);
-  expect(sizes).toContainEqual(expect.objectContaining({ label: "restart=1", outcome: "holds" }));
+  expect(sizes).toContainEqual(expect.objectContaining({ label: "restart=any", outcome: "holds" }));
 });
 
 test("the driver in REAL-CODE.md is the one that its commands run", () => {
