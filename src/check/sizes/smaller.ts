@@ -35,7 +35,7 @@ export interface SmallerRequest {
   readonly cancelling?: AbortSignal;
 }
 
-/** Yields ever larger sizes, and ends after a failure. Two nodes hide most bugs of quorums, so they are the last resort. */
+/** Yields ever larger sizes, and ends after a failure. Two nodes and one round hide many bugs, so they are the last resort. */
 export async function* smallerSizes(
   runner: RowSource,
   size: SizedCheck,

@@ -17,7 +17,7 @@ export interface Resizing {
   readonly step: number | null;
   /** The lowest value for a smaller model. The spec accepts the lowest values of all parameters together. */
   readonly lowest: number;
-  /** The value if even the lowest values are too large: two nodes if nothing else depends on their number. */
+  /** The value if even the lowest values are too large: one round, and two nodes if nothing else depends on their number. */
   readonly least: number;
   /** `value`, or a small number in place of "any" if the spec accepts that. */
   readonly usual: number;
@@ -53,8 +53,11 @@ export function resizingsOf(spec: Spec, given: SizedModel): Resizing[] {
       const fitting = role === "cluster" && !isFree ? fittingCluster(one, needNodes) : 0;
       const lowest = lowestAccepted(spec, smallest, name, [Math.max(useful, fitting, floorOf(one)), usual]);
       if (lowest < value) smallest = { ...smallest, [name]: lowest };
-      const fewest = role === "cluster" && isFree ? Math.max(FEWEST_NODES, floorOf(one)) : lowest;
-      const least = lowestAccepted(spec, smallest, name, [fewest, lowest]);
+      const fewest = role === "bound" ? LOWEST.bound : role === "cluster" && isFree ? FEWEST_NODES : lowest;
+      const least = lowestAccepted(spec, smallest, name, [
+        Math.max(fewest, Math.min(lowest, floorOf(one))),
+        lowest,
+      ]);
       const step = mayRise(spec, one)
         ? STEPS[role].find((by) => accepts(spec, given.parameters, name, value + by))
         : null;

@@ -38,6 +38,11 @@ describe("the entries of checks", () => {
     ]);
   });
 
+  test("get one of a fault that is any, unless they are reduced", () => {
+    const rows = planned({ faults: { restart: "any" } }, { parameters: { nodes: 2 } }, { reduce: true });
+    expect(words(rows)).toEqual(["declared nodes=2 restart=1", "declared restart=any", "main restart=any"]);
+  });
+
   test("are skipped only if they themselves name more nodes than the command", () => {
     const entry = { parameters: { nodes: 7 } };
     expect(words(planned({ nodes: 3 }, entry))).toEqual(["skipped", "main nodes=3"]);
