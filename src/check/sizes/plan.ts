@@ -2,6 +2,7 @@
 
 import type { RunInfo } from "../../report/run-info.ts";
 import type { DeclaredCheck, SpecCheck } from "../../spec/checks.ts";
+import { isAny } from "../../spec/faults/amounts.ts";
 import {
   filterOf,
   isNameList,
@@ -9,9 +10,8 @@ import {
   type PropertySelection,
   selectedAmong,
 } from "../../spec/selection.ts";
-import { isAny } from "../../spec/faults/amounts.ts";
-import type { GivenParameter } from "../options/option-table.ts";
 import { optionsOfEntry } from "../options/declared-checks.ts";
+import type { GivenParameter } from "../options/option-table.ts";
 import { type CheckedOptions, checkOptions, type RawOptions } from "../options/options.ts";
 import {
   differsOnlyInSize,
@@ -89,7 +89,12 @@ function plannedOf(check: DeclaredCheck, asked: CheckedOptions, run: RunInfo): P
   if (selection === null) return skipped("it has none of the properties that the command selects");
   const given = { ...jointOptions(asked.given, own.given), ...selection };
   const claimsNothing = check.entry.maxStates !== undefined;
-  const options = rowOptions(asked, claimsNothing ? "look" : "verdict", given, withFiniteFaults(asked, own, given));
+  const options = rowOptions(
+    asked,
+    claimsNothing ? "look" : "verdict",
+    given,
+    withFiniteFaults(asked, own, given),
+  );
   return {
     // One worker stops at the same state on every machine.
     row: { ...about, options, ...(claimsNothing && { claimsNothing, workMax: Infinity }) },
@@ -99,7 +104,11 @@ function plannedOf(check: DeclaredCheck, asked: CheckedOptions, run: RunInfo): P
 }
 
 /** Returns the entry's own values. Any number of a fault multiplies the states of an ordinary search, so it then fills in as one. */
-function withFiniteFaults(asked: CheckedOptions, own: CheckedOptions, { reduce }: RawOptions): GivenParameter[] {
+function withFiniteFaults(
+  asked: CheckedOptions,
+  own: CheckedOptions,
+  { reduce }: RawOptions,
+): GivenParameter[] {
   const open = asked.parameters.filter(({ name }) => !own.parameters.some((one) => one.name === name));
   const hasAnyRounds = [...open, ...own.parameters].some(({ by, value }) => by !== "faults" && isAny(value));
   const unlimited = reduce || hasAnyRounds ? [] : open.filter(({ value }) => isAny(value));
