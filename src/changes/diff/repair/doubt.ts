@@ -115,7 +115,7 @@ export async function doubtsAbout(
   };
 }
 
-/** No action reads a history. So a step leaves the protocol as it is if it only records something else, or writes what nobody reads. */
+/** A step is no repair if it differs only in a history, and in variables that no action and no failed property reads. */
 async function otherRecording(
   { thread, parameters }: VersionUnderTest,
   changes: ParameterOverrides,

@@ -94,7 +94,7 @@ test("a repair that only disables an action, and no longer expects it, is no evi
   ]);
 });
 
-test("a repair that edits a recorded event is undecided, also if the step changes a variable that nobody reads", () => {
+test("a repair that edits a recorded event is undecided, also if the step changes a variable that no action reads", () => {
   const [bug, repair] = [
     ["true", "true"],
     ["false", "s.get(count) > 0"],
