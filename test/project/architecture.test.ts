@@ -333,7 +333,8 @@ test("functions of a spec are called in one place", () => {
 test("advice declares no model and starts no search, except through check/trials", () => {
   const advising = ["src/check/advice/", "src/changes/gate/smaller", "src/changes/gate/coverage/"];
   const files = sources.filter((file) => advising.some((start) => file.startsWith(start)));
-  const tries = /\binstantiate\(|\bnew SpecThread\b|\b(?:reachVerdict|runAttempts|searchHere|checkApart)\(/;
+  const tries =
+    /\binstantiate\(|\bnew SpecThread\b|\b(?:reachVerdict|runAttempts|searchHere|checkApart|checkLeniently)\(/;
   expect(files.length).toBeGreaterThan(20);
   expect(files.filter((file) => tries.test(read(file)))).toEqual([]);
 });

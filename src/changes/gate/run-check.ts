@@ -10,7 +10,7 @@ import { keyedHashes } from "../../check/load/keyed-hashes.ts";
 import { concluded } from "../../check/notes/conclude.ts";
 import { allowingReduce } from "../../check/options/implied-reduce.ts";
 import { checkOptions } from "../../check/options/options.ts";
-import { checkApart } from "../../check/run/runner.ts";
+import { checkLeniently } from "../../check/run/runner.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { noteText } from "../../report/notes.ts";
@@ -230,7 +230,7 @@ async function runCheck(
       ...(check.inherited && { inherited: check.inherited }),
       search: { ...given.search, ...optional },
     });
-    const checked = await checkApart(check.path, options, {
+    const checked = await checkLeniently(check.path, options, {
       signal,
       onProgress: (progress) => onProgress(check, progress),
     });

@@ -7,7 +7,7 @@ import type { CheckReport } from "../../report/formats/json.ts";
 import { distinctNotes, idOfNote, type Note } from "../../report/notes.ts";
 import { type CheckedOptions, checkOptions, type RawOptions, withSelection } from "../options/options.ts";
 import type { FinishedRun } from "../run/in-this-process.ts";
-import { checkApart } from "../run/runner.ts";
+import { checkLeniently } from "../run/runner.ts";
 import type { FaultCounts, MinimalFaults } from "./minimal-faults.ts";
 
 export class FaultSearches {
@@ -45,7 +45,7 @@ export class FaultSearches {
     const time = secondsLeft === null ? {} : { maxSeconds: secondsLeft };
     const asked = optionsWith(budgets, { ...withSelection(this.#raw, properties), ...time, continue: true });
     this.#showProgress(wordsOf(budgets).join(" "));
-    const finished = await checkApart(this.#path, asked, { signal: interrupted }).finally(() =>
+    const finished = await checkLeniently(this.#path, asked, { signal: interrupted }).finally(() =>
       this.#showProgress(""),
     );
     const { report } = finished;

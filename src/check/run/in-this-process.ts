@@ -18,7 +18,6 @@ import { hasIdleThreads } from "../../search/threads/pool.ts";
 import type { SearchOnce } from "../attempts/run-attempts.ts";
 import { bundleSpec } from "../load/bundle-spec.ts";
 import { type VariablesRead, variablesRead } from "../load/content-hash.ts";
-import { concluded } from "../notes/conclude.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { withoutPass } from "../simulate/outcome.ts";
 import type { SearchedRow } from "../sizes/row.ts";
@@ -91,9 +90,9 @@ async function decidingRow(runner: RowRunner): Promise<SearchedRow> {
   return (await import("../sizes/schedule.ts")).searchSizes(runner, main, run);
 }
 
-/** Doubts are only warnings here. A caller that gives the result to the user concludes it again, with the user's policy. */
+/** The caller concludes the report, because only it knows the types and the policy on doubts. Until then, the report is no pass. */
 function reported(run: RunInfo, result: SearchResult, { expect, fullStates }: CheckedOptions): ReportInput {
   const expected = expect && { outcome: expect.text, met: false };
   const report = checkReport(run, result, { exitCode: EXIT.internal, error: null, expected }, fullStates);
-  return concluded({ run, result, expected, fullStates, report }, { isStrict: false, allowed: [] });
+  return { run, result, expected, fullStates, report };
 }

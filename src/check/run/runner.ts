@@ -1,11 +1,12 @@
 /** Chooses where checks run: in child processes, or all in this process. */
 
 import { errorData, thrownFrom } from "../errors/error-data.ts";
+import { concluded } from "../notes/conclude.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import type { CheckHooks, FinishedRun } from "./in-this-process.ts";
 import { CheckProcess } from "./process.ts";
 
-/** Runs one check. */
+/** Runs one check. The caller concludes its result (notes/conclude.ts). */
 export interface CheckRunner {
   check(path: string, options: CheckedOptions, hooks: CheckHooks): Promise<FinishedRun>;
   /** Resolves when the memory of the check has been freed. */
@@ -56,6 +57,10 @@ export const checkApart: CheckRunner["check"] = async (path, options, hooks) => 
   warm ??= await import("./warm-processes.ts");
   return warm.checkInWarmProcess(path, options, hooks);
 };
+
+/** Runs a check in the same way, and concludes it with its doubts as warnings. */
+export const checkLeniently: CheckRunner["check"] = async (path, options, hooks) =>
+  concluded(await checkApart(path, options, hooks), { isStrict: false, allowed: [] });
 
 /** Waits for the idle child processes to exit. Only then do tools such as `time` count their time and memory. */
 export async function endRunners(): Promise<void> {

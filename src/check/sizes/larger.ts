@@ -5,16 +5,15 @@
  * The rows and their limits depend only on counts. They run side by side, but their results are read in order.
  */
 
-import { doubtsOf, isAbsence } from "../../report/doubts.ts";
-import { ACCEPTED, failingNotes, idOfNote, noteFields } from "../../report/notes.ts";
 import type { Resizing } from "../../search/bounds/resizing.ts";
-import { ANY, asLimit } from "../../spec/faults/amounts.ts";
+import { asLimit } from "../../spec/faults/amounts.ts";
 import type { GivenParameter } from "../options/option-table.ts";
+import { searchWithFault } from "./implied-fault.ts";
 import { entriesLike, faultsToTry } from "./plan.ts";
 import {
+  countOf,
   type EndedRow,
   hasFailed,
-  hasFinding,
   holds,
   isSearched,
   type SearchedRow,
@@ -34,15 +33,6 @@ const WORK = { fault: 3.5, first: 1, rest: 4 };
 
 /** A size beyond the neighbours is searched only if no row has needed more work, or if one has enabled an idle action. */
 const SMALL_ROW_WORK = 0.6;
-
-/** Up to this many states, a search costs little more than its start. It may then try any number of a fault first. */
-const TINY_STATES = 500;
-
-/** These faults leave no lasting damage, so a protocol that tolerates one tolerates any number. */
-const REPEATABLE = ["restart", "duplication"];
-
-/** A search with one such fault has each state of the main size at least twice: before the fault, and after it. */
-const STATES_FACTOR_OF_ONE = 2;
 
 /** `entries` are the rows of the spec's `checks`. Returns the rows up to the first that fails. */
 export async function searchLarger(
@@ -116,11 +106,9 @@ class Look {
     const joinable = await this.#read([...withFaults, ...withLimits]);
     const together =
       joinable.length > 1 && this.#isWorthJoining() ? [this.#look(joinable.flat(), WORK.first)] : [];
-    const endedIds = (await this.#read(withIds)).flat().map(({ name }) => name);
-    // A fourth node raises the majority, so many bugs of quorums need a fifth.
-    const clusters = rising.filter(({ name, role }) => role === "cluster" && endedIds.includes(name));
-    const further = this.#areSmall() ? clusters.map((one) => this.#look(raised(one, 2), WORK.first)) : [];
-    await this.#read([...together, ...further], true);
+    const ended = [...joinable, ...(await this.#read(withIds))].flat().map(({ name }) => name);
+    const further = this.#areSmall() ? furtherSizes(rising.filter(({ name }) => ended.includes(name))) : [];
+    await this.#read([...together, ...further.map((changes) => this.#look(changes, WORK.first))], true);
     if (this.#hasFailed) return this.#rows;
     const workMax = Math.max(WORK.rest, this.#workOfPass) / this.#unfinished.length;
     const again = this.#unfinished.map((changes) => this.#look(changes, WORK.first + workMax));
@@ -182,36 +170,8 @@ class Look {
   }
 
   #withFault(name: string, workMax: number): Step {
-    return stepOf(changesOf({ [name]: 1 }, [name]), this.#searchFault(name, workMax));
-  }
-
-  /** Any number of a fault replaces one if that has no more states. */
-  async #searchFault(name: string, workMax: number): Promise<EndedRow> {
-    const search = async (amount: number | string, maxStates?: number): Promise<EndedRow> => {
-      const given = { ...onlySafety(this.#main), maxStates };
-      const options = rowOptions(this.#main.options, "support", given, changesOf({ [name]: amount }, [name]));
-      return this.#unlessInDoubt(await this.#runner.attempt({ role: "fault", name, options, workMax }));
-    };
-    const mayRepeat =
-      REPEATABLE.includes(name) && countOf(this.#main) <= TINY_STATES && !this.#main.result.reduce;
-    if (!mayRepeat) return search(1);
-    // A spec need not allow "any".
-    const any = await search(ANY, STATES_FACTOR_OF_ONE * countOf(this.#main) + 1).catch(() => null);
-    if (any === null) return search(1);
-    if (holds(any) && !(any as SearchedRow).claimsNothing) return any;
-    const one = await search(1);
-    return hasFinding(any) && !hasFailed(one) ? any : one;
-  }
-
-  /** A doubt that only a size of dscheck's choice raises must neither fail the check nor pass as "holds". */
-  #unlessInDoubt(row: EndedRow): EndedRow {
-    if (!isSearched(row) || !holds(row)) return row;
-    const known = doubtsOf(this.#main.run, this.#main.result).map(idOfNote);
-    const notes = doubtsOf(row.run, row.result).filter(
-      (one) => one.kind === ACCEPTED || !(isAbsence(one) || known.includes(idOfNote(one))),
-    );
-    const isInDoubt = failingNotes(noteFields(notes, { isStrict: true, allowed: [] })).length > 0;
-    return isInDoubt ? { ...row, claimsNothing: true } : row;
+    const search = searchWithFault(this.#runner, this.#main, name, workMax);
+    return stepOf(changesOf({ [name]: 1 }, [name]), search);
   }
 }
 
@@ -219,6 +179,13 @@ class Look {
 function stepOf(changes: Step["changes"], search: Promise<EndedRow>): Step {
   void Promise.allSettled([search]);
   return { changes, search };
+}
+
+/** A fourth node raises the majority, so many bugs of quorums need a fifth. Higher bounds only add states, so one size has them all. */
+function furtherSizes(ended: readonly Resizing[]): Step["changes"][] {
+  const twice = (role: Resizing["role"]): GivenParameter[][] =>
+    ended.filter((one) => one.role === role).map((one) => raised(one, 2));
+  return [twice("bound").flat(), ...twice("cluster")].filter((changes) => changes.length > 0);
 }
 
 function raised({ name, role, value, step }: Resizing, steps = 1): GivenParameter[] {
@@ -229,8 +196,4 @@ function raised({ name, role, value, step }: Resizing, steps = 1): GivenParamete
 function enabledIn({ run, result }: SearchedRow): string[] {
   const own = run.declared.actions.filter(({ fault, isBuiltIn }) => !fault && !isBuiltIn);
   return own.map(({ name }) => name).filter((name) => result.coverage.actions[name]?.enabled > 0);
-}
-
-function countOf({ result }: SearchedRow): number {
-  return result.reduce?.sets?.stored ?? result.states.distinct;
 }

@@ -152,6 +152,7 @@ export class RowRunner {
     const tried = await trials.ask("profile", null, secondsMax);
     if (tried.outcome === "answered") return tried.answer;
     if (signal.aborted) return null;
+    if (tried.outcome === "refused") throw new UserError(EXIT.spec, `in another size: ${tried.because}`);
     const lacksMemory = tried === NO_MEMORY;
     const why = lacksMemory ? "--max-memory leaves no room" : "model() has not returned in time";
     this.#shortage ??= { by: lacksMemory ? "memory" : "seconds", message: `${why} for the other sizes` };

@@ -100,6 +100,11 @@ export function differsOnlyInSize(values: ParameterAssignment, others: Parameter
   );
 }
 
+/** Returns the number of states or sets. */
+export function countOf({ result }: SearchedRow): number {
+  return result.reduce?.sets?.stored ?? result.states.distinct;
+}
+
 /** Returns the faults that are on. */
 export function faultsOf({ run, result }: SearchedRow): string[] {
   return Object.keys(conclusionOf(run, result).faults);

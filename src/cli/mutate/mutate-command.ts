@@ -12,7 +12,7 @@ import { specPath } from "../../check/load/spec-path.ts";
 import { policyFor, withNotes } from "../../check/notes/conclude.ts";
 import { refuseTla } from "../../check/options/tla-files.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
-import { checkApart } from "../../check/run/runner.ts";
+import { checkLeniently } from "../../check/run/runner.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import { notesText } from "../../report/text/notes-text.ts";
 import { mutationText } from "./mutation-text.ts";
@@ -24,7 +24,7 @@ export async function mutateCommand(given: CommandArguments, json: boolean): Pro
   interruptible();
   const began = performance.now();
   const [checked, mutants] = await Promise.all([
-    checkApart(path, options, { signal: interrupted }),
+    checkLeniently(path, options, { signal: interrupted }),
     readMutants(path),
   ]);
   if (interrupted.aborted) return EXIT.interrupted;

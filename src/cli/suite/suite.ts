@@ -18,7 +18,7 @@ import { loadDefaultExport } from "../../check/load/load-spec.ts";
 import { type CheckedOptions, checkOptions } from "../../check/options/options.ts";
 import { withSizes } from "../../check/options/several-sizes.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
-import { checkApart } from "../../check/run/runner.ts";
+import { checkLeniently } from "../../check/run/runner.ts";
 import { errorReport } from "../../report/formats/failed-run.ts";
 import type { CheckReport } from "../../report/formats/json.ts";
 
@@ -99,7 +99,7 @@ export function runRecorded(
   holding: CheckedOptions["holding"] = null,
 ): Promise<FinishedRun> {
   const options = checkOptions({ ...optionsOf(asOneModel(check)), ...resources }, "program");
-  return checkApart(inSpecs(check.spec), { ...withSizes(options), holding }, { signal });
+  return checkLeniently(inSpecs(check.spec), { ...withSizes(options), holding }, { signal });
 }
 
 /** Returns the command that runs a check of a packaged spec. */

@@ -76,12 +76,13 @@ describe("after a pass", () => {
   }
   const PROFILE = { impliedFaults: ["restart"], resizings: [bound("terms"), NODES] };
 
-  test("the faults come first, then each neighbour, then the faults and bounds together, and a further node", async () => {
+  test("the faults come first, then each neighbour, then the faults and bounds together, and a second step", async () => {
     expect((await searched(PROFILE)).rows).toEqual([
       "fault restart=1",
       "larger terms=3",
       "larger nodes=4",
       "larger restart=1 terms=3",
+      "larger terms=4",
       "larger nodes=5",
     ]);
   });
@@ -132,8 +133,8 @@ describe("after a pass", () => {
   test("an entry takes the place of a row only if it has that fault or a higher value, in the same protocol", async () => {
     const rowsWith = async (parameters: Record<string, number | boolean>) =>
       (await searched(PROFILE, {}, { entries: [entryOf({ set: parameters })] })).rows;
-    expect(await rowsWith({ restart: 1, nodes: 5, terms: 1 })).toEqual(["larger terms=3"]);
-    expect(await rowsWith({ restart: 1, nodes: 5, preVote: true })).toHaveLength(5);
+    expect(await rowsWith({ restart: 1, nodes: 5, terms: 1 })).toEqual(["larger terms=3", "larger terms=4"]);
+    expect(await rowsWith({ restart: 1, nodes: 5, preVote: true })).toHaveLength(6);
   });
 
   test.each([
