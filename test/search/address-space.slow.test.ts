@@ -20,7 +20,7 @@ scratch.write(
 );
 scratch.write(
   "dscheck.config.ts",
-  'import { defineConfig } from "dscheck";\nexport default defineConfig({ checks: [{ spec: "larger.ts" }] });',
+  'import { defineConfig } from "dscheck";\nexport default defineConfig({ checks: [{ spec: "larger.ts", oneModel: true }] });',
 );
 
 function underLimit(gib: number, ...words: string[]) {
