@@ -22,6 +22,12 @@ const EVENT_PERIOD = 8;
 /** A link delivers up to this many messages of one type in a turn, so that its queue does not grow. */
 const DELIVERIES_MAX = 8;
 
+/**
+ * Fair steps may make the state grow, so that each sweep is slower. The work of a run counts each evaluated choice with the
+ * bytes that the state has gained. This much for each sweep ends a run, once it has taken enough events beyond the bounds.
+ */
+const WORN = { workPerSweep: 3000, events: 8 };
+
 export class FairRun {
   /** The number of sweeps that have begun. */
   sweeps = 0;
@@ -36,12 +42,17 @@ export class FairRun {
   readonly #style: RunStyle;
   readonly #pace: SlowRunLimit | undefined;
   #ids: Ids;
+  readonly #firstBytes: number;
+  #gainedBytes = 0;
+  #work = 0;
+  #eventsBeyond = 0;
   #isBeyond = false;
   #isOutside = false;
 
   constructor(instances: FairInstances, ids: Ids, style: RunStyle, pace?: SlowRunLimit) {
     this.#instances = instances;
     this.#ids = ids;
+    this.#firstBytes = this.#bytes();
     this.#random = style.random;
     this.#late = new Set(style.late);
     this.#style = style;
@@ -51,6 +62,16 @@ export class FairRun {
 
   get isBlocked(): boolean {
     return this.obstacle !== null;
+  }
+
+  /** Whether the run has had the work of this many sweeps, although it may have had fewer. */
+  isWorn(sweeps: number): boolean {
+    return this.#eventsBeyond >= WORN.events && this.#work >= sweeps * WORN.workPerSweep;
+  }
+
+  #bytes(): number {
+    const { parts } = this.#instances.system.engine;
+    return this.#ids.reduce((sum, part, slot) => sum + parts.viewOf(parts.kindAt[slot], part).length, 0);
   }
 
   /** Yields the steps until no fair action is enabled. The caller must stop at a step that threw. */
@@ -75,6 +96,10 @@ export class FairRun {
       if (this.isBlocked) return;
       if (event === null) continue;
       hasMoved = true;
+      if (this.#isBeyond) {
+        this.#eventsBeyond++;
+        this.#gainedBytes = Math.max(0, this.#bytes() - this.#firstBytes);
+      }
       yield this.#taken(event);
     }
   }
@@ -111,6 +136,7 @@ export class FairRun {
 
   #ordinaryStep(instance: ActionInstance): WalkStep<Ids> | null {
     for (const choice of this.#random.shuffled(this.#instances.system.choicesOf(this.#ids, instance))) {
+      this.#work += this.#gainedBytes;
       const steps = this.#instances.steps(this.#ids, choice).filter((step) => this.#isOrdinary(step));
       if (steps.length > 0) return steps.find(({ threw }) => threw) ?? this.#random.pick(steps);
     }
@@ -131,6 +157,7 @@ export class FairRun {
   }
 
   #eventOf(choice: Choice): WalkStep<Ids> | null {
+    this.#work += this.#gainedBytes;
     const within = this.#instances.steps(this.#ids, choice);
     const thrown = within.find(({ threw }) => threw);
     if (thrown !== undefined) return thrown;

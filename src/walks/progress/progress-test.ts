@@ -17,7 +17,15 @@ import { type Goal, Goals, pointsAfter, type TracePoint } from "./goals.ts";
 import { Lassos, type WalkLasso } from "./lassos.ts";
 import { RunGoals } from "./run-goals.ts";
 import { drawStyle } from "./run-styles.ts";
-import { PATIENT, type Patience, type Stall, type StalledRun, Stalls, type StepMeter } from "./stalls.ts";
+import {
+  PATIENT,
+  type Patience,
+  type Stall,
+  type StalledRun,
+  Stalls,
+  type StepMeter,
+  SWEEPS,
+} from "./stalls.ts";
 
 /** The limit of a fair run that looks for a lasso. */
 export const RUN_STEPS = 400;
@@ -196,6 +204,8 @@ export class ProgressTest {
     const ended = (finding: ProgressFinding | null, cutBy: FairRunVerdict | null = null): Screened => {
       return { finding, end, overdue: [], answers: goals.answers(cutBy) };
     };
+    const isCut = (): boolean =>
+      point.index - from.index >= stepsMax || run.isWorn((SWEEPS * stepsMax) / RUN_STEPS);
     for (const step of run.steps()) {
       meter.steps++;
       const isReal = run.stepsBeyond === 0;
@@ -211,12 +221,11 @@ export class ProgressTest {
       goals.advance(point);
       if (point.since.some((index) => index >= 0)) lastOpenSweep = run.sweeps;
       if (run.sweeps > lastOpenSweep + CALM_SWEEPS) return ended(null);
-      if (point.index - from.index >= stepsMax) break;
+      if (isCut()) break;
     }
     const finding = end === point ? named(this.#lassos.stoppingAt(end)) : null;
     if (finding !== null || run.isBlocked) return ended(finding, run.obstacle);
-    const isCut = point.index - from.index >= stepsMax;
-    const dueBy = Math.min(end.index, isCut ? from.index + stepsMax / 2 : end.index);
+    const dueBy = Math.min(end.index, isCut() ? (from.index + point.index) / 2 : end.index);
     return { ...ended(null), overdue: this.#mayStall(this.#goals.openSince(dueBy, point)) };
   }
 

@@ -18,7 +18,7 @@ export interface Patience {
   readonly short: number;
 }
 
-const SWEEPS = 100;
+export const SWEEPS = 100;
 
 /** The patience of a report. */
 export const PATIENT: Patience = { long: 1000, short: SWEEPS };
@@ -130,7 +130,7 @@ export class Stalls {
       lastSweeps.set(step.choice.instance.words[0], run.sweeps);
       const isFull = point.index - from.index >= STEPS_MAX || writtenBytes >= WRITTEN_BYTES_MAX;
       if (isFull && run.sweeps < Math.min(SWEEPS, sweepsMax)) return { answer: "large", open };
-      if (isFull || run.sweeps > lastSweep)
+      if (isFull || run.sweeps > lastSweep || run.isWorn(sweepsMax))
         return ended([...lastSweeps].filter(([, sweep]) => 2 * sweep > run.sweeps).map(([name]) => name));
     }
     return run.obstacle === null ? ended([]) : { answer: run.obstacle, open };
