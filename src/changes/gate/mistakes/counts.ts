@@ -11,7 +11,9 @@ export type MutantCounts = { readonly spec: string } & (TriedCounts | { readonly
 export interface TriedCounts {
   /** The mutants of the base's rules that were tried. */
   readonly tried: number;
-  /** Those of them that fail in the base. They are the mistakes. */
+  /** Those that the time limit has left out. They are the farthest from the edit. */
+  readonly untried?: number;
+  /** The tried ones that fail in the base. They are the mistakes. */
   readonly mistakes: number;
   /** The mistakes that still fail. */
   readonly caught: number;
@@ -43,6 +45,7 @@ export function countsOf(
   const covered = violatedBy(mistakes);
   return {
     tried: catalogue.triedCount,
+    ...(catalogue.untried && { untried: catalogue.untried.length }),
     mistakes: catalogue.mistakes.length,
     caught,
     ofEditedCode: catalogue.mistakes.length - mistakes.length,

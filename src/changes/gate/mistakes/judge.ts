@@ -7,6 +7,7 @@
 
 import { UserError } from "../../../base/errors.ts";
 import { displayPath } from "../../../base/os/paths.ts";
+import { plural } from "../../../base/text/layout.ts";
 import { MISTAKE, type OutlineChange } from "../../diff/outline/change.ts";
 import type { PairedMistake } from "../../mutate/evidence/comparison.ts";
 import { judgeProperties } from "../../mutate/evidence/edited-property.ts";
@@ -34,7 +35,12 @@ export interface JudgedEdit<Counts = MutantCounts> {
 export async function judgeByMutants(edited: EditedSpec, run: FinishedChecks): Promise<JudgedEdit> {
   const spec = displayPath(edited.pairs.find(({ now }) => now !== null)!.now!.path);
   const judged = whyNotTried(edited, run) ?? (await tried(edited, run));
-  if (typeof judged !== "string") return { ...judged, counts: { spec, ...judged.counts } };
+  if (typeof judged !== "string") {
+    const { untried } = judged.counts;
+    const rest =
+      untried === undefined ? [] : [notCompared(spec, `no time was left for ${plural(untried, "mutant")}`)];
+    return { changes: [...judged.changes, ...rest], counts: { spec, ...judged.counts } };
+  }
   const byText = edited.properties.map((one) => ({ ...one, evidence: BY_TEXT }));
   const unfinished = judged === whyEnded(run) ? [notCompared(spec, judged)] : [];
   return { changes: [...byText, ...unfinished], counts: { spec, notTried: judged } };
@@ -68,8 +74,8 @@ async function tried(edited: EditedSpec, run: FinishedChecks): Promise<JudgedEdi
 }
 
 async function judge(trial: MutantTrial): Promise<JudgedEdit<TriedCounts>> {
-  const { comparison, edited, probed, run } = trial;
-  const catalogue = await baseCatalogue(comparison.old, probed.old, run);
+  const { comparison, edited } = trial;
+  const catalogue = await baseCatalogue(trial);
   const mistakes = comparison.paired(catalogue);
   const { properties, comparable } = edited;
   const names = properties.map(({ name }) => name);

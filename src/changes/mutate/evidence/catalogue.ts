@@ -23,13 +23,24 @@ export interface CaughtMutant {
 export interface Catalogue {
   readonly mistakes: readonly CaughtMutant[];
   readonly triedCount: number;
+  /** The mutants for which no time was left; absent if all were tried. */
+  readonly untried?: readonly number[];
+}
+
+export interface CataloguePlan {
+  /** An unfinished catalogue, which is continued. */
+  readonly earlier?: Catalogue | null;
+  /** Mutants with a lower distance are tried first. */
+  readonly distanceOf?: (mutant: number) => number;
+  /** Is called before each mutant. Returns false to end the work. */
+  readonly mayContinue?: (triedCount: number, of: number) => boolean;
 }
 
 /** A failure that the spec has without a mutant never counts. */
 export async function catalogueOf(
   spec: MutableSpec,
   wanted: Wanted,
-  onProgress?: (triedCount: number, of: number) => void,
+  { earlier, distanceOf = () => 0, mayContinue = () => true }: CataloguePlan = {},
 ): Promise<Catalogue> {
   const all = await spec.mutantsOfRules();
   const tried = evenSample(all, MUTANTS_MAX);
@@ -41,13 +52,16 @@ export async function catalogueOf(
     const size = await spec.sizeOf(model);
     searchedWhole.set(model, size === null ? [] : evenSample(tried, Math.floor(WHOLE_WORK_MAX / size.work)));
   }
-  const mistakes: CaughtMutant[] = [];
-  for (const [at, mutant] of tried.entries()) {
+  const mistakes = [...(earlier?.mistakes ?? [])];
+  const distances = new Map(tried.map((mutant) => [mutant, distanceOf(mutant)]));
+  const untried = (earlier?.untried ?? tried).toSorted((a, b) => distances.get(a)! - distances.get(b)!);
+  while (untried.length > 0 && mayContinue(tried.length - untried.length, tried.length)) {
+    const mutant = untried.shift()!;
     const witnesses = await witnessesOf(spec, mutant, { searchedWhole, wanted, own });
     if (witnesses.length > 0) mistakes.push({ mutant, witnesses });
-    onProgress?.(at + 1, tried.length);
   }
-  return { mistakes, triedCount: tried.length };
+  mistakes.sort((a, b) => a.mutant - b.mutant);
+  return { mistakes, triedCount: tried.length - untried.length, ...(untried.length > 0 && { untried }) };
 }
 
 interface SearchPlan {

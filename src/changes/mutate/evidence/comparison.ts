@@ -47,6 +47,18 @@ export class MutantComparison {
     return olds.filter((model) => news[this.checks.get(model) ?? -1]?.properties.includes(name));
   }
 
+  /** Returns how many mutants lie between one of the old version and the nearest code that only one version has. */
+  distanceToEdit(mutant: number): number {
+    const kept = new Set(this.partners.values());
+    const partner = this.partners.get(mutant) ?? Infinity;
+    return Math.min(
+      ...this.old.mutants.map((_, at) =>
+        this.partners.has(at) ? Number.MAX_SAFE_INTEGER : Math.abs(at - mutant),
+      ),
+      ...this.now.mutants.map((_, at) => (kept.has(at) ? Number.MAX_SAFE_INTEGER : Math.abs(at - partner))),
+    );
+  }
+
   paired({ mistakes }: Catalogue): PairedMistake[] {
     return mistakes.flatMap((mistake) => {
       const partner = this.partners.get(mistake.mutant);
