@@ -5,8 +5,7 @@
  *   node bench/paper-gate.js [REGEXP]
  *
  * Each edit is compared with the unedited project, whose results and mutants are in the cache. A correct feature runs twice.
- * The second run has its checks in the cache too, so its CPU time is the cost of the comparison, and of any attempt
- * that ends in a fallback.
+ * The second run has its checks in the cache too, so its CPU time is the cost of the comparison.
  */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

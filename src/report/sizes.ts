@@ -34,6 +34,12 @@ export interface SizeRow {
   readonly size?: { readonly count: number; readonly unit: "state" | "set" | "case" | "step" };
   /** Set if a limit on its states or work has ended the search. */
   readonly reachedLimit?: true;
+  /** The faults that dscheck has switched on together, in a smaller size or for the bug finder. A failed row has those of its trace. */
+  readonly impliedFaults?: readonly string[];
+  /** Set if the row covers only the behaviours in which at most this many steps spend a budget. It has no command. */
+  readonly spendsMax?: number;
+  /** Set for a skipped size of a check of `ci` that has fallen back. */
+  readonly isLost?: true;
   /** What the search has left out. Absent for a skipped row. */
   readonly notChecked?: { readonly properties: readonly string[]; readonly deadlocks: boolean };
   /** The same in words, such as "safety only"; absent if the search has checked everything. */
@@ -50,4 +56,6 @@ export interface SizeTable {
   readonly settled: readonly string[];
   /** The open doubts of the other rows, and one for each class of properties that no row has checked. */
   readonly doubts: readonly Note[];
+  /** If the main size may be out of reach: the code that rules out a faster method. */
+  readonly obstacle?: string;
 }

@@ -10,6 +10,8 @@ import { censusOf } from "./census/census.ts";
 import type { WorkerContext } from "./context.ts";
 import { concluded } from "./ordered/conclusion.ts";
 import { PHASE, type PhaseId } from "./phase.ts";
+import type { Undecided } from "./stopped.ts";
+import { traceContext } from "./trace/trace-context.ts";
 
 export function finish(context: WorkerContext): PhaseId {
   const { engine, options, resultData, isOnDisk } = context;
@@ -28,9 +30,18 @@ export function finish(context: WorkerContext): PhaseId {
   });
   const obstacles = obstaclesToLearning(engine, options);
   const census = isAtLimit && stop !== STOP.bounds && options.task === undefined ? censusOf(context) : null;
-  const all = { ...outcomes, ...(obstacles && { obstacles }), ...(census && { census }) };
+  const undecided = outcomes.undecided.map((one) => (stop === STOP.bounds ? withSteps(one, context) : one));
+  const all = { ...outcomes, undecided, ...(obstacles && { obstacles }), ...(census && { census }) };
   context.reporter.outcomes(concluded(engine, options, all));
   return PHASE.end;
+}
+
+function withSteps(undecided: Undecided, context: WorkerContext): Undecided {
+  const { temporal } = context;
+  context.refresh();
+  const steps =
+    "stepsToBound" in temporal && temporal.stepsToBound(undecided.property, traceContext(context));
+  return steps ? { ...undecided, steps } : undecided;
 }
 
 /** Returns a sentence that names the variables that keep growing, or ""; see bfs/unbounded.ts. */

@@ -291,7 +291,12 @@ export interface SearchResult {
     /** Names the variables that kept growing, with advice; empty if none did. */
     readonly growing: string;
     /** For `bounds`: the temporal properties that might be violated without the listed bounds and constraints. */
-    readonly undecided?: readonly { readonly property: string; readonly bounds: readonly string[] }[];
+    readonly undecided?: readonly {
+      readonly property: string;
+      readonly bounds: readonly string[];
+      /** The steps to a state in which the property waits, and such a bound refuses a fair action. A large search may lack them. */
+      readonly steps?: readonly string[];
+    }[];
     /** Names a spec function that never returned, such as `action Timeout` or `model()`. Its thread was terminated. */
     readonly unended?: string;
     /** The networks whose `m.ignore` the audit had no time to check. */
@@ -355,6 +360,8 @@ export interface Progress extends Omit<StateCounts, "boundTerminal"> {
   readonly countsSets?: true;
   /** Set if these sets are the cases of the search by paths. */
   readonly countsCases?: true;
+  /** In that search, no behaviour with at most this many steps that spend a budget has a violation. */
+  readonly completeSpends?: number;
   /** Temporal properties are being decided, on all states or on the first levels. */
   readonly isDeciding?: boolean;
   /** Set while a resumed search reads its checkpoint. The counts and the depth are incomplete until then. */

@@ -26,10 +26,7 @@ interface Stop {
 }
 
 /** An undecided temporal property. `bounds` names the bounds, budgets and constraints that may hide a violation. */
-export interface Undecided {
-  readonly property: string;
-  readonly bounds: readonly string[];
-}
+export type Undecided = NonNullable<NonNullable<SearchResult["stopped"]>["undecided"]>[number];
 
 /** With at least this many permutations per state, symmetry reduction takes most of the time. */
 const ORDERS_MAX = 10;

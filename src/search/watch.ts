@@ -14,6 +14,7 @@ import { currentTask } from "./current-task.ts";
 import { DISK } from "./disk/control.ts";
 import { LIVENESS } from "./liveness/control.ts";
 import { MemoryGauge } from "./memory/memory-gauge.ts";
+import { REDUCE } from "./methods/reduce-control.ts";
 import { hasTrait } from "./methods/search-kind.ts";
 import { WALKS } from "./methods/walks-control.ts";
 import type { SearchHooks, SearchOptions } from "./options.ts";
@@ -334,7 +335,10 @@ export class SearchMonitor {
       seconds: this.seconds,
       memoryBytes,
       ...(countsSets && { countsSets }),
-      ...(hasTrait(this.#options, "shares-cases") && { countsCases: true }),
+      ...(hasTrait(this.#options, "shares-cases") && {
+        countsCases: true,
+        completeSpends: control[REDUCE.spendCount] - 1,
+      }),
       ...((control[CONTROL.explored] === 0 || this.#isCheckingAtLimit) && DECIDING.has(control[CONTROL.phase])
         ? { isDeciding: true }
         : {}),

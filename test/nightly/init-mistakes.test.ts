@@ -2,6 +2,7 @@
 // Resumes at any test.
 import { expect, onTestFinished, test } from "vitest";
 import { dscheck, Scratch } from "../cli/binary.ts";
+import { checkOf } from "../cli/init/mistakes/mistake.ts";
 import { PROJECTS, writeProject } from "../cli/init/mistakes/projects.ts";
 import { smallOrLarge } from "../support/full.ts";
 
@@ -26,7 +27,7 @@ function withShortSimulations(config: string, except: string): string {
 }
 
 const ROWS = PROJECTS.flatMap(({ id, start, mistakes }) =>
-  Object.entries(mistakes).map(([check, mistake]) => [id, check, mistake.what, start, mistake] as const),
+  Object.entries(mistakes).map(([key, mistake]) => [id, checkOf(key), mistake.what, start, mistake] as const),
 );
 
 test.each(ROWS)("in %s, only %s fails if %s", (_id, check, _what, start, mistake) => {

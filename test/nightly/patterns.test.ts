@@ -60,20 +60,20 @@ test.each([
   expect([code, stdout]).toEqual([1, expect.stringContaining("got: VIOLATED")]);
 });
 
-test("the check two-slots fails if an acceptor forgets its other slots", () => {
+test("the check exhaustive fails if an acceptor forgets its other slots", () => {
   const forgets = (spec: string) =>
     spec.replace("me.accepted.set(slot, value(", "me.accepted.clear().set(slot, value(");
-  const { code, stdout } = gateOf("paper-paxos", forgets, "two-slots");
+  const { code, stdout } = gateOf("paper-paxos", forgets, "exhaustive");
   expect([code, stdout]).toEqual([1, expect.stringContaining("got: VIOLATED")]);
 });
 
-test("the check bounded covers three servers with membership changes and snapshots", () => {
+test("the check exhaustive covers three servers with membership changes and snapshots", () => {
   const scratch = new Scratch();
   onTestFinished(() => scratch.remove());
   expect(dscheck(["init", "--pattern", "paper-raft"], scratch.directory).code).toBe(0);
   applyPaperEdit("members", scratch.directory);
-  const { code, stdout } = dscheck(["ci", "bounded"], scratch.directory);
-  expect([code, stdout]).toEqual([0, expect.stringMatching(/bounded +holds within bounds +[\d,]+ cases/)]);
+  const { code, stdout } = dscheck(["ci", "exhaustive"], scratch.directory);
+  expect([code, stdout]).toEqual([0, expect.stringMatching(/exhaustive +holds within bounds +[\d,]+ cases/)]);
 });
 
 test.each(PAPER_EDITS.filter((edit) => !/^plain$|blind/.test(edit)))(
@@ -86,7 +86,7 @@ test.each(PAPER_EDITS.filter((edit) => !/^plain$|blind/.test(edit)))(
     const { code, stdout } = dscheck(["ci", "--fail-fast"], scratch.directory);
     const wanted = isMistake(edit)
       ? ([1, "got: VIOLATED"] as const)
-      : ([0, "6 of 6 checks as expected"] as const);
+      : ([0, "4 of 4 checks as expected"] as const);
     expect([code, stdout]).toEqual([wanted[0], expect.stringContaining(wanted[1])]);
   },
 );

@@ -58,16 +58,16 @@ export interface CheckConfig
   readonly maxSeconds?: number;
   /**
    * With `simulate`: a budget of states. Without `maxSeconds`, the result is the same on every machine, and is cached.
-   * With `reduce` or `fallback`: a limit on the sets of states, or on local states in a search by paths. Other checks refuse this field.
+   * With `reduce` or values in `fallback`: a limit on the sets of states, or on local states in a search by paths. Other checks refuse this field.
    */
   readonly maxStates?: number;
   /**
-   * Only with `any` rounds or `reduce`: other values of parameters and faults, such as `{ maxElections: 3 }`. If the search
-   * reaches a limit, or refuses any number of rounds, an ordinary search with these values decides the check, with a warning.
-   * `maxStates` and `maxSeconds` do not limit that search.
+   * True: the check searches several sizes. A size that is out of reach is lost, with a warning, and a smaller one with at least
+   * three nodes replaces the main size. For one search with `any` rounds or `reduce`, give other values instead, such as
+   * `{ maxElections: 3 }`. An ordinary search with them then follows a limit or a refusal, without `maxStates` and `maxSeconds`.
    */
-  readonly fallback?: Readonly<Record<string, number | boolean | string>>;
-  /** With `fallback`: the time limit of the ordinary search, in seconds. Default: no limit. */
+  readonly fallback?: true | Readonly<Record<string, number | boolean | string>>;
+  /** With values in `fallback`: the time limit of the ordinary search, in seconds. Default: no limit. */
   readonly fallbackSeconds?: number;
 }
 

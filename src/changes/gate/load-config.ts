@@ -140,7 +140,7 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
     { sizes, ...written }: ShapedCheck & { readonly [K in keyof CheckConfig]?: unknown },
     index: number,
   ): CiCheck {
-    const check = sizes === undefined ? written : { ...written, oneModel: false };
+    const check = withSeveralSizes(written, sizes);
     const what = `checks[${index}]`;
     const { spec, parameters = {}, counts = {}, allow = {} } = check;
     const { expect = check.simulate === true ? NOTHING_FOUND : "holds" } = check;
@@ -149,6 +149,8 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
       throw wrong(what, `there is no file ${displayPath(path)}; ${specRemedy(spec, directory)}`, spec);
     if (sizes !== undefined && written.oneModel !== undefined)
       throw wrong(what, '"sizes" is another name for oneModel: false; remove one', spec);
+    if (written.fallback === true && (written.oneModel === true || isTla(path)))
+      throw wrong(what, '"fallback: true" needs several sizes of a TypeScript spec; remove "fallback"', spec);
     const ofOneModel = ["counts", "fallback"].find((field) => Reflect.get(check, field) !== undefined);
     if (check.oneModel === false && (ofOneModel !== undefined || isTla(path)))
       throw wrong(what, `${ofOneModel ?? "a TLA+ spec"} needs one model; remove oneModel: false`, spec);
@@ -167,9 +169,11 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
       if (error instanceof UserError) throw wrong(what, error.message, spec);
       throw error;
     }
-    const valid = { ...check, spec, parameters, counts, allow, expect } as CheckConfig & {
-      readonly expect: string;
-    };
+    const valid = { ...check, spec, parameters, counts, allow, expect } as Omit<
+      CiCheck,
+      "index" | "path" | "signature" | "place" | "at" | "name"
+    > &
+      Pick<CheckConfig, "name">;
     if (valid.simulate && check.counts !== undefined)
       throw wrong(
         what,
@@ -274,4 +278,10 @@ export function signatureOf(check: CheckConfig & { readonly expect: string }): s
 
 function isFile(path: string): boolean {
   return statOfInput(path)?.isFile() === true;
+}
+
+function withSeveralSizes<Check extends { readonly fallback?: unknown }>(written: Check, sizes: unknown) {
+  const { fallback, ...others } = written;
+  if (fallback === true) return { ...others, oneModel: false, fallsBack: true } as unknown as Check;
+  return sizes === undefined ? written : { ...written, oneModel: false };
 }

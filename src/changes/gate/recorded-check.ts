@@ -142,6 +142,9 @@ export interface CiCheck extends CheckConfig {
   /** The check's location for messages, such as `dscheck.config.ts:5`. */
   readonly place: string;
   readonly at: Place;
+  readonly fallback?: Exclude<CheckConfig["fallback"], true | undefined>;
+  /** Stands for `fallback: true`. */
+  readonly fallsBack?: true;
   /** Set if the result must say which branches of the spec have run. */
   readonly recordsBranches?: true;
   /** Texts that replace files of the spec, by path. Such a check must not use the cache. */

@@ -64,6 +64,7 @@ export async function keyOf(check: CiCheck, root: string): Promise<ResultKey | n
     ...(check.inherited && { inherited: check.inherited }),
     options: decisiveOptions(check),
     hasSizes: hasSizes(check),
+    fallsBack: check.fallsBack,
     ...(check.simulate && { budget: [check.maxStates, check.maxSeconds, check.maxMemory] }),
   };
   const readsData = bundled.inputs.some(mayReadData) || hasPackages(bundled.file);

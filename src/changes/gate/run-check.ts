@@ -116,9 +116,14 @@ export async function rowOf(looked: LookedUp, options: CiOptions, secondsLeft: n
 }
 
 /** Caches a result, unless a source file has changed during the search, because the key may then be wrong. */
-async function store({ check, key }: LookedUp, found: ReportInput, { cache }: CiOptions): Promise<void> {
+export async function store(
+  { check, key }: LookedUp,
+  found: ReportInput,
+  { cache }: CiOptions,
+  hash = key?.hash,
+): Promise<void> {
   if (cache !== null && key !== null && (await currentKey(check))?.hash === key.hash)
-    cache.write(key.hash, { ...found, variablesRead: keyedHashes(found.variablesRead ?? []) });
+    cache.write(hash!, { ...found, variablesRead: keyedHashes(found.variablesRead ?? []) });
 }
 
 /** Runs a simulation that has no time limit. If the time of all checks ends first, it is interrupted and unfinished. */
@@ -224,6 +229,7 @@ async function runCheck(
       ...given,
       // Only the main size uses the checkpoint.
       sizes: hasSizes(check) ? "several" : "one",
+      ...(check.fallsBack && { fallsBack: "all" }),
       ...recording,
       ...simulating,
       ...(check.texts && { texts: check.texts, holding: null, skipsLowering: true }),

@@ -1,6 +1,8 @@
 /** The advice that concerns other sizes: to search them, or to keep the one that has failed. */
 
+import { listed } from "../../base/text/layout.ts";
 import type { Advice, RunInfo } from "../../report/run-info.ts";
+import { largestInWords, largestRow } from "../../report/text/sizes-text.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { ANY } from "../../spec/faults/amounts.ts";
 import { commandFor, decisive } from "../options/check-words.ts";
@@ -22,6 +24,15 @@ export function severalSizesAdvice(run: RunInfo, result: SearchResult, options: 
   return [{ reason, commands: [severalSizesCommand(run.file, options)] }];
 }
 
+/** After a stop in a main size that is out of reach, gives the command of the largest size that holds. */
+export function largestSizeAdvice({ sizes }: RunInfo, { violations, stopped }: SearchResult): Advice[] {
+  const largest = sizes && largestRow(sizes.rows);
+  if (largest?.role !== "smaller" || violations.length > 0 || stopped === null || stopped.by === "bounds")
+    return [];
+  const sentences = [sizes!.obstacle ?? [], largestInWords(sizes!.rows), "This command ends:"].flat();
+  return [{ reason: sentences.join(" "), commands: [largest.command!] }];
+}
+
 export function severalSizesCommand(file: string, options: CheckedOptions): string {
   const { maxDepth, oneModel, ...given } = decisive(options.given);
   return commandFor(file, { ...options, given }, false);
@@ -29,10 +40,15 @@ export function severalSizesCommand(file: string, options: CheckedOptions): stri
 
 /** After a failure at a size that dscheck has chosen, prints the line that keeps or excludes it. `options` are those of that size. */
 export function regressionAdvice(run: RunInfo, result: SearchResult, options: CheckedOptions): Advice[] {
-  const { role, name: fault } = run.sizes?.rows.find(({ isReported }) => isReported) ?? {};
-  if (role === "fault") {
-    const reason = `If the protocol is not meant to tolerate ${fault}, add this line to defineSpec:`;
-    return [{ reason, commands: [`notTolerated: ["${fault}"],`] }];
+  const {
+    role,
+    name: fault,
+    impliedFaults = [],
+  } = run.sizes?.rows.find(({ isReported }) => isReported) ?? {};
+  const faults = role === "fault" ? [fault!] : impliedFaults;
+  if (faults.length > 0) {
+    const reason = `If the protocol is not meant to tolerate ${listed(faults)}, add this line to defineSpec:`;
+    return [{ reason, commands: [`notTolerated: [${faults.map((name) => `"${name}"`).join(", ")}],`] }];
   }
   if (result.violations.length === 0 || (role !== "larger" && role !== "smaller")) return [];
   const isSize = (name: string): boolean =>

@@ -86,6 +86,8 @@ export interface CheckedOptions {
   readonly neverPasses?: true;
   /** Set for a search on Spark, which gives no result if it is ended early. */
   readonly isOnCluster?: true;
+  /** The sizes that are lost if they are out of reach, and then do not fail the check. The gate and `diff` set it. */
+  readonly fallsBack?: "entries" | "all";
   /** Set by a caller that tests the shortcuts itself. The check then neither tests them nor switches them off. */
   readonly keepsShortcuts?: true;
   /** Set by a caller that does not report the lowest parameters of a simulation's failure. The check then seeks none. */

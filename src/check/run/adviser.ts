@@ -17,7 +17,7 @@ import { afterNothingFound } from "../advice/nothing-found.ts";
 import { outlookAdvice } from "../advice/outlook.ts";
 import { checkOfRepair } from "../advice/repair-check.ts";
 import { withSizeInProgress } from "../advice/size.ts";
-import { regressionAdvice, severalSizesAdvice } from "../advice/sizes-advice.ts";
+import { largestSizeAdvice, regressionAdvice, severalSizesAdvice } from "../advice/sizes-advice.ts";
 import { namesShortcuts, shortcutAdvice, sizeAdvice, speedAdvice } from "../advice/speed.ts";
 import { strongestCheck } from "../advice/strongest.ts";
 import { obstacleAdvice, withoutObstacles } from "../advice/without-obstacles.ts";
@@ -64,6 +64,8 @@ export function adviserFor(
 
   async function advised(check: Checked): Promise<RunInfo> {
     const { run, result, options } = check;
+    const largest = largestSizeAdvice(run, result);
+    if (largest.length > 0) return { ...run, advice: largest };
     const trials = new Trials({ ...spec, run, options }, signal);
     const next = await commandsAfter(trials, result);
     const tried = await withoutObstacles(trials, result);

@@ -6,7 +6,7 @@ import { ACCEPTED, idOfNote, type Note } from "../../report/notes.ts";
 import type { SizeRow, SizeTable } from "../../report/sizes.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { doubtsOfRow, hasGoalThatNoRowReaches, isSettled } from "./evidence.ts";
-import { labelOf, listedRow } from "./listed-row.ts";
+import { completeSpendsOf, labelOf, listedRow, listedSteps } from "./listed-row.ts";
 import { doubtsOfOmitted } from "./omitted.ts";
 import { type EndedRow, hasFinding, holds, isRequired, isSearched, type SearchedRow } from "./row.ts";
 
@@ -19,7 +19,8 @@ export function mainRow(rows: readonly EndedRow[]): SearchedRow | undefined {
 export function decidingRow(rows: readonly EndedRow[]): SearchedRow {
   const searched = rows.filter(isSearched);
   const main = mainRow(rows);
-  const required = [...(main === undefined ? [] : [main]), ...searched.filter(isEntry)];
+  const entries = searched.filter((row) => isEntry(row) && !searched.some(({ decides }) => decides === row));
+  const required = [...(main === undefined ? [] : [main]), ...entries];
   const isOpen = (row: SearchedRow): boolean =>
     row === main ? !judgementOf(row.result).isPass : !holds(row);
   return (
@@ -38,7 +39,10 @@ function isEntry(row: SearchedRow): boolean {
 }
 
 export function sizesOf(rows: readonly EndedRow[], deciding: SearchedRow, asked: CheckedOptions): SizeTable {
-  const listed = rows.map((row) => (row === deciding ? reportedRow(deciding, asked) : listedRow(row, asked)));
+  const listed = rows.flatMap((row) => [
+    ...(isSearched(row) ? listedSteps(row, row.run, completeSpendsOf(row), asked) : []),
+    row === deciding ? reportedRow(deciding, asked) : listedRow(row, asked),
+  ]);
   if (!judgementOf(deciding.result).isPass) return { rows: listed, settled: [], doubts: [] };
   const searched = rows.filter(isSearched);
   const own = Object.groupBy(doubtsOfRow(deciding), (doubt) =>

@@ -2,11 +2,30 @@
 
 import { EXIT, UserError } from "../../base/errors.ts";
 import type { RunInfo } from "../../report/run-info.ts";
+import type { Progress } from "../../search/result.ts";
+import { isLarge } from "./forecast.ts";
 import { searchMainSize } from "./main-size.ts";
 import { cheapFirst, type Planned, planOf } from "./plan.ts";
-import { type EndedRow, hasFinding, isSearched, type PlannedRow, type SkippedRow } from "./row.ts";
+import {
+  type EndedRow,
+  hasAnyRounds,
+  hasFinding,
+  isSearched,
+  type PlannedRow,
+  type SearchedRow,
+  type SkippedRow,
+  skippedRow,
+  specErrorOf,
+  whyOutOfReach,
+} from "./row.ts";
 import { type RowRunner, skippedFor } from "./row-runner.ts";
 import type { RunningRow } from "./running-row.ts";
+
+/** In a check that may fall back, an entry is lost at this much work. */
+const WORK_OF_ENTRY = { bounded: 100, anyRounds: 40 };
+
+/** A search for any number of rounds takes seconds for this many sets. */
+const LONG_SETS = 1000;
 
 /** Returns the rows in their declared order, up to the first that fails. `main` has begun already. */
 export async function searchDeclared(runner: RowRunner, run: RunInfo, main: RunningRow): Promise<EndedRow[]> {
@@ -17,14 +36,19 @@ export async function searchDeclared(runner: RowRunner, run: RunInfo, main: Runn
   if (isPostponed) main.cancel();
   const cancellers = plan.map(() => new AbortController());
   const searches = new Map<Planned, Promise<EndedRow[]>>();
+  const finding = Promise.withResolvers<void>();
   for (const planned of order) {
     const at = plan.indexOf(planned);
-    const search = searchPlanned(runner, planned, isPostponed ? null : main, cancellers[at].signal);
+    const ends = { cancelling: cancellers[at].signal, finding: finding.promise };
+    const search = searchPlanned(runner, planned, isPostponed ? null : main, ends);
     searches.set(planned, search);
     const cancelLater = (): void => {
       for (const later of cancellers.slice(at + 1)) later.abort();
     };
-    search.then((rows) => rows.some(decides) && cancelLater(), cancelLater);
+    search.then((rows) => {
+      if (rows.some(decides)) cancelLater();
+      if (rows.some(hasFinding)) finding.resolve();
+    }, cancelLater);
   }
   const rows: EndedRow[] = [];
   for (const planned of plan) {
@@ -41,18 +65,24 @@ function decides(row: EndedRow): boolean {
   );
 }
 
+interface Ends {
+  readonly cancelling: AbortSignal;
+  /** Resolves if some row has a counterexample. That does not wait for the long entries before it. */
+  readonly finding: Promise<void>;
+}
+
 async function searchPlanned(
   runner: RowRunner,
   planned: Planned,
   main: RunningRow | null,
-  cancelling: AbortSignal,
+  ends: Ends,
 ): Promise<EndedRow[]> {
   const { row } = planned;
   const rows =
     "options" in row
-      ? await searchRow(runner, row, main, cancelling).catch((error) => afterRefusal(runner, planned, error))
+      ? await searchRow(runner, row, main, ends).catch((error) => afterRefusal(runner, planned, error))
       : [row];
-  if (!cancelling.aborted) for (const one of rows) runner.announce(one);
+  if (!ends.cancelling.aborted) for (const one of rows) runner.announce(one);
   return rows;
 }
 
@@ -60,10 +90,29 @@ async function searchRow(
   runner: RowRunner,
   row: PlannedRow,
   main: RunningRow | null,
-  cancelling: AbortSignal,
+  { cancelling, finding }: Ends,
 ): Promise<EndedRow[]> {
   if (row.role === "main") return searchMainSize(runner, main ?? runner.start(row), cancelling);
-  return [await runner.start(row, cancelling).done];
+  const mayBeLost = runner.asked.fallsBack !== undefined && !row.claimsNothing;
+  const workMax = WORK_OF_ENTRY[hasAnyRounds(row.options.parameters) ? "anyRounds" : "bounded"];
+  const search = runner.start(mayBeLost ? { ...row, workMax } : row, cancelling);
+  void finding.then(() => search.until(isLong)).then((yes) => yes && search.cancel());
+  const ended = await search.done;
+  if (search.isCancelled && !hasFinding(ended)) return [];
+  const isLost = mayBeLost && specErrorOf(ended.result) === undefined && whyOutOfReach(ended) !== null;
+  return [isLost ? { ...skippedRow(ended, whyLost(ended)), isLost } : ended];
+}
+
+function whyLost({ result: { failure, attempts = [] } }: SearchedRow): string {
+  const refusal = attempts.findLast(({ objection }) => objection?.reason !== "nothing-found")?.objection;
+  return failure === null || refusal === undefined ? "it is too large" : refusal.because;
+}
+
+function isLong(progress: Progress): boolean {
+  const { found, countsCases, countsSets, distinct } = progress;
+  return (
+    !found && (isLarge(progress) || countsCases === true || (countsSets === true && distinct >= LONG_SETS))
+  );
 }
 
 /** The spec may refuse an entry together with the command's other values. An entry that is wrong by itself is an error. */

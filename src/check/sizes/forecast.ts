@@ -6,12 +6,14 @@ import type { Progress } from "../../search/result.ts";
 
 export type Counts = Pick<Progress, "levels" | "distinct" | "countsSets">;
 
-/** The growth of the levels is the lowest of this many, and is expected to end within `LEVELS_AHEAD` more. */
+/** The forecast reads the growth of this many levels. */
 const LEVELS_BEHIND = 6;
-const LEVELS_AHEAD = 5;
+
+/** With each level, the logarithm of the growth is expected to fall as it has, and by at least `amount`. It takes at least five levels to end. */
+const FALL = { amount: 0.1, share: 0.2 };
 
 /** The first levels say little about the later ones. */
-const FORECAST_STATES_MIN = 200_000;
+const FORECAST_STATES_MIN = 100_000;
 
 const LARGE = { states: 2_000_000, forecast: 4_000_000, sets: 10_000 };
 
@@ -36,10 +38,14 @@ export function statesAtForecast(levels: readonly number[], statesMin: number): 
 
 /** The levels after the widest one are left out, so the estimate is usually far too low. */
 function statesAhead(recent: readonly number[]): number {
-  const growth = Math.min(...recent.slice(1).map((width, at) => width / recent[at]));
+  if (recent.length <= LEVELS_BEHIND) return 0;
+  const rates = recent.slice(1).map((width, at) => Math.log(width / recent[at]));
+  const lowest = Math.min(...rates);
+  const falls = rates.slice(1).map((rate, at) => rates[at] - rate);
+  const fall = Math.min(Math.max(FALL.amount, ...falls), FALL.share * lowest);
   let [width, total] = [recent.at(-1)!, 0];
-  for (let ahead = 1; growth > 1 && recent.length > LEVELS_BEHIND && ahead <= LEVELS_AHEAD; ahead++) {
-    width *= growth ** (1 - ahead / LEVELS_AHEAD);
+  for (let rate = lowest - fall; lowest > 0 && rate > -fall / 2; rate -= fall) {
+    width *= Math.exp(rate);
     total += width;
   }
   return total;

@@ -12,25 +12,28 @@ import type { RowSource } from "./row-runner.ts";
 /** Up to this many states, a search costs little more than its start. It may then try any number of a fault first. */
 const TINY_STATES = 500;
 
-/** These faults leave no lasting damage, so a protocol that tolerates one tolerates any number. */
-const REPEATABLE = ["restart", "duplication"];
-
 /** A search with one such fault has each state of the main size at least twice: before the fault, and after it. */
 const STATES_FACTOR_OF_ONE = 2;
+
+interface ImpliedFault {
+  readonly name: string;
+  /** Whether a protocol that tolerates one tolerates any number. */
+  readonly isRepeatable: boolean;
+  readonly workMax: number;
+}
 
 /** Any number of the fault replaces one if that has no more states. */
 export async function searchWithFault(
   runner: RowSource,
   main: SearchedRow,
-  name: string,
-  workMax: number,
+  { name, isRepeatable, workMax }: ImpliedFault,
 ): Promise<EndedRow> {
   const search = async (amount: number | string, maxStates?: number): Promise<EndedRow> => {
     const given = { ...onlySafety(main), maxStates };
     const options = rowOptions(main.options, "support", given, changesOf({ [name]: amount }, [name]));
     return unlessInDoubt(await runner.attempt({ role: "fault", name, options, workMax }), main);
   };
-  const mayRepeat = REPEATABLE.includes(name) && countOf(main) <= TINY_STATES && !main.result.reduce;
+  const mayRepeat = isRepeatable && countOf(main) <= TINY_STATES && !main.result.reduce;
   if (!mayRepeat) return search(1);
   const any = await search(ANY, STATES_FACTOR_OF_ONE * countOf(main) + 1).catch(nullIfOfSpec);
   if (any === null) return search(1);
@@ -39,8 +42,8 @@ export async function searchWithFault(
   return hasFinding(any) && !hasFailed(one) ? any : one;
 }
 
-/** A spec need not allow "any". Any other error of the spec returns with one such fault. */
-function nullIfOfSpec(error: unknown): null {
+/** The code of a spec need not work with "any". Any other error of the spec returns with one such fault. */
+export function nullIfOfSpec(error: unknown): null {
   if (errorData(error).code === EXIT.internal) throw error;
   return null;
 }

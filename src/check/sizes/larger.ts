@@ -27,14 +27,14 @@ import { workOfPass } from "./work-limit.ts";
 
 /**
  * The limits on work: of a row with a fault, of the first search of a larger size, and of all second searches together.
- * A larger pass raises the first and the last.
+ * A larger pass raises the first, and the last up to `restMax`.
  */
-const WORK = { fault: 3.5, first: 1, rest: 4 };
+const WORK = { fault: 3.5, first: 1, rest: 4, restMax: 6 };
 
 /** A size beyond the neighbours is searched only if no row has needed more work, or if one has enabled an idle action. */
 const SMALL_ROW_WORK = 0.6;
 
-/** `entries` are the rows of the spec's `checks`. Returns the rows up to the first that fails. */
+/** `entries` are the rows of the spec's `checks` and of smaller sizes. Returns the rows up to the first that fails. */
 export async function searchLarger(
   runner: RowSource,
   main: SearchedRow,
@@ -44,16 +44,28 @@ export async function searchLarger(
   const profile = await runner.profileOf(main);
   if (profile === null)
     return [{ ...skippedRow(main, "the command has stopped before its other sizes"), role: "larger" }];
-  const own = entriesLike(main, entries.filter(isSearched));
+  const searched = entries.filter(isSearched);
+  const own = entriesLike(
+    main,
+    searched.filter(({ role }) => role === "declared"),
+  );
+  const climbed = searched.findLast((row) => holds(row) && hasValuesOf(main, row))?.impliedFaults ?? [];
+  const implied = profile.impliedFaults.filter((name) => !climbed.includes(name));
   const raisesOnlyBounds = runner.asked.sizes === "higher-bounds";
   const isNamed = (name: string): boolean => runner.asked.parameters.some((one) => one.name === name);
-  const faults = raisesOnlyBounds ? [] : faultsToTry(main, profile.impliedFaults, own);
+  const faults = raisesOnlyBounds ? [] : faultsToTry(main, implied, own);
   const rising = profile.resizings.filter(
     (one) => mayRise(one, main, own) && (raisesOnlyBounds ? one.role === "bound" : !isNamed(one.name)),
   );
   const free = rising.filter(({ tiedTo }) => tiedTo === undefined);
-  const rows = await new Look(runner, main, faults).rows(free);
+  const rows = await new Look(runner, main, faults).rows(free, profile.repeatableFaults);
   return rows.some(hasFailed) ? rows : [...rows, ...rising.flatMap((one) => tiedRow(main, one))];
+}
+
+function hasValuesOf({ run }: SearchedRow, other: SearchedRow): boolean {
+  return Object.entries(run.parameters).every(
+    ([name, value]) => other.impliedFaults?.includes(name) || other.run.parameters[name] === value,
+  );
 }
 
 /** A bound must have been hit. An entry with a higher value takes the place of the row. */
@@ -97,9 +109,11 @@ class Look {
   }
 
   /** Every neighbour comes first. Small ones lead to a few further sizes, and the unfinished ones get the rest of the work. */
-  async rows(rising: readonly Resizing[]): Promise<EndedRow[]> {
+  async rows(rising: readonly Resizing[], repeatable: readonly string[]): Promise<EndedRow[]> {
     const workOfFault = Math.max(WORK.fault, this.#workOfPass / this.#faults.length);
-    const withFaults = this.#faults.map((name) => this.#withFault(name, workOfFault));
+    const withFaults = this.#faults.map((name) =>
+      this.#withFault(name, repeatable.includes(name), workOfFault),
+    );
     const isIds = ({ role }: Resizing): boolean => role === "cluster" || role === "ids";
     const withLimits = rising.filter((one) => !isIds(one)).flatMap((one) => this.#first(raised(one)));
     const withIds = rising.filter(isIds).flatMap((one) => this.#first(raised(one)));
@@ -110,7 +124,7 @@ class Look {
     const further = this.#areSmall() ? furtherSizes(rising.filter(({ name }) => ended.includes(name))) : [];
     await this.#read([...together, ...further.map((changes) => this.#look(changes, WORK.first))], true);
     if (this.#hasFailed) return this.#rows;
-    const workMax = Math.max(WORK.rest, this.#workOfPass) / this.#unfinished.length;
+    const workMax = Math.min(WORK.restMax, Math.max(WORK.rest, this.#workOfPass)) / this.#unfinished.length;
     const again = this.#unfinished.map((changes) => this.#look(changes, WORK.first + workMax));
     await this.#read(again, true);
     return this.#rows;
@@ -169,8 +183,8 @@ class Look {
     return stepOf(changes, this.#runner.attempt({ ...about, options, workMax, claimsNothing: true }));
   }
 
-  #withFault(name: string, workMax: number): Step {
-    const search = searchWithFault(this.#runner, this.#main, name, workMax);
+  #withFault(name: string, isRepeatable: boolean, workMax: number): Step {
+    const search = searchWithFault(this.#runner, this.#main, { name, isRepeatable, workMax });
     return stepOf(changesOf({ [name]: 1 }, [name]), search);
   }
 }

@@ -6,10 +6,9 @@ import { storedOf } from "../../report/counts.ts";
 import { isTemporal } from "../../report/lasso.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SizeRow } from "../../report/sizes.ts";
-import type { SearchResult } from "../../search/result.ts";
 import type { GivenParameter } from "../options/option-table.ts";
 import type { CheckedOptions } from "../options/options.ts";
-import { type EndedRow, hasFailed, isSearched, type SearchedRow, stopOf } from "./row.ts";
+import { type EndedRow, hasFailed, isSearched, type PlannedRow, type SearchedRow, stopOf } from "./row.ts";
 
 /** A row names at most this many properties. */
 const NAMES_MAX = 2;
@@ -18,7 +17,13 @@ export function listedRow(row: EndedRow, asked: CheckedOptions): SizeRow {
   const { role, name } = row;
   const about = { role, ...(name !== undefined && { name }), label: labelOf(row, asked) };
   if (!isSearched(row))
-    return { ...about, parameters: row.parameters, outcome: "skipped", because: row.because };
+    return {
+      ...about,
+      parameters: row.parameters,
+      outcome: "skipped",
+      because: row.because,
+      ...(row.isLost && { isLost: true }),
+    };
   const { run, result } = row;
   const { properties, deadlocks } = conclusionOf(run, result).notChecked;
   const outcome = outcomeOf(row);
@@ -27,12 +32,37 @@ export function listedRow(row: EndedRow, asked: CheckedOptions): SizeRow {
     ...about,
     parameters: run.parameters,
     outcome,
-    size: sizeOf(result),
+    size: sizeOf(row),
     notChecked: { properties, deadlocks },
     ...(scope !== null && { scope }),
     ...(stopOf(row) === "states" && { reachedLimit: true }),
+    ...(row.impliedFaults?.length && { impliedFaults: row.impliedFaults }),
     command: run.command,
   };
+}
+
+/** Returns a row for each number of spends for which a search by paths is complete. */
+export function listedSteps(
+  { role, steps }: PlannedRow,
+  run: RunInfo,
+  completeSpends: number,
+  asked: CheckedOptions,
+): SizeRow[] {
+  if (steps === undefined) return [];
+  const length = Math.max(0, Math.min(steps.end, completeSpends + 1) - steps.from);
+  return Array.from({ length }, (_, at) => ({
+    role,
+    parameters: run.parameters,
+    label: valuesInWords(run, asked.parameters),
+    outcome: "holds",
+    spendsMax: steps.from + at,
+    scope: `safety only, up to ${steps.from + at} ${listed(steps.budgets)} in all`,
+  }));
+}
+
+export function completeSpendsOf(row: SearchedRow): number {
+  const { paths, earlierPaths } = row.result.reduce ?? {};
+  return hasFailed(row) ? -1 : ((paths ?? earlierPaths)?.completeSpends ?? -1);
 }
 
 /** A row of another size omits the values that the command gives to all rows. */
@@ -66,8 +96,9 @@ function outcomeOf(row: SearchedRow): SizeRow["outcome"] {
   return kind === "undecided" || kind === "nothing-found" ? kind : "unfinished";
 }
 
-function sizeOf(result: SearchResult): NonNullable<SizeRow["size"]> {
-  const { simulation } = result;
+function sizeOf({ result, steps }: SearchedRow): NonNullable<SizeRow["size"]> {
+  const { simulation, reduce } = result;
+  if (steps !== undefined && reduce?.earlierPaths) return { count: reduce.earlierPaths.done, unit: "case" };
   if (simulation === undefined) return storedOf(result);
   return { count: simulation.steps + (simulation.finder?.steps ?? 0), unit: "step" };
 }

@@ -5,7 +5,6 @@
 
 import type { Note } from "../../report/notes.ts";
 import { placeOf } from "../../report/run-info.ts";
-import { decisive } from "../options/check-words.ts";
 import {
   type EndedRow,
   faultsOf,
@@ -17,7 +16,7 @@ import {
   type SizedCheck,
   stopOf,
 } from "./row.ts";
-import { changesOf, rowOptions, selectedNames } from "./row-options.ts";
+import { selectedNames } from "./row-options.ts";
 import type { RowSource } from "./row-runner.ts";
 import {
   expectedActions,
@@ -27,13 +26,11 @@ import {
   smallerSizes,
   wantsDeadlocks,
 } from "./smaller.ts";
+import { testProgress } from "./undecided.ts";
 import { workOfPass } from "./work-limit.ts";
 
 /** The ordinary search first tries the size itself with this much work, unless the pass has stored more sets. */
 const ITSELF = { work: 2, setsMax: 1000 };
-
-/** The budget of the test of progress. It counts states, so that every machine gives the same result. */
-const PROGRESS_STATES = 20_000;
 
 interface Omitted {
   readonly deadlocks: boolean;
@@ -95,17 +92,9 @@ function actionsOf(row: SearchedRow): string[] {
 
 /** The deadlocks of another protocol, or of a size that lacks one of its faults, say nothing about a row. */
 function covers(other: SearchedRow, row: SearchedRow): boolean {
-  const hasFaults = faultsOf(row).every((name) => faultsOf(other).includes(name));
+  const present = [...faultsOf(other), ...(row.impliedFaults ?? [])];
+  const hasFaults = faultsOf(row).every((name) => present.includes(name));
   return !other.claimsNothing && isSameProtocol(row, other) && hasFaults && runsAll(other, actionsOf(row));
-}
-
-/** Looks for a stall of a temporal property that the bounds have left undecided. */
-export async function testProgress(runner: RowSource, row: SearchedRow): Promise<EndedRow[]> {
-  const { searchValues = {} } = (await runner.profileOf(row)) ?? {};
-  const { continue: _, reduce, skipIdle, ...kept } = decisive(row.options.given);
-  const given = { ...kept, simulate: true, requireProgress: true, maxStates: PROGRESS_STATES };
-  const options = rowOptions(row.options, "support", given, changesOf(searchValues));
-  return [await runner.attempt({ role: "progress", options })];
 }
 
 /** Returns a doubt for each class that some passing row owes, and that no row has checked. */

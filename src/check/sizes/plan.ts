@@ -15,6 +15,7 @@ import type { GivenParameter } from "../options/option-table.ts";
 import { type CheckedOptions, checkOptions, type RawOptions } from "../options/options.ts";
 import {
   differsOnlyInSize,
+  hasAnyRounds,
   isRequired,
   type PlannedRow,
   type SizedCheck,
@@ -110,8 +111,8 @@ function withFiniteFaults(
   { reduce }: RawOptions,
 ): GivenParameter[] {
   const open = asked.parameters.filter(({ name }) => !own.parameters.some((one) => one.name === name));
-  const hasAnyRounds = [...open, ...own.parameters].some(({ by, value }) => by !== "faults" && isAny(value));
-  const unlimited = reduce || hasAnyRounds ? [] : open.filter(({ value }) => isAny(value));
+  const unlimited =
+    reduce || hasAnyRounds([...open, ...own.parameters]) ? [] : open.filter(({ value }) => isAny(value));
   return [...own.parameters, ...unlimited.map((one) => ({ ...one, value: 1 }))];
 }
 

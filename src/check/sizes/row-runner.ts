@@ -25,9 +25,11 @@ import { Trials } from "../trials/trials.ts";
 import { NO_MEMORY } from "../trials/tried.ts";
 import { isLarge } from "./forecast.ts";
 import { Lanes, type WorkerShare } from "./lanes.ts";
-import { listedRow, valuesInWords } from "./listed-row.ts";
+import { completeSpendsOf, listedRow, listedSteps, valuesInWords } from "./listed-row.ts";
 import {
   type EndedRow,
+  hasAnyRounds,
+  isSearched,
   type PlannedRow,
   type SearchedRow,
   type SizedCheck,
@@ -73,10 +75,15 @@ export class RowRunner {
   readonly #running: RunningRow[] = [];
   readonly #all: RunningRow[] = [];
   readonly #progresses: FailureProgress[] = [];
-  readonly #announced = new Set<EndedRow>();
+  /** A searched row counts by its result, because the scheduler may copy the row. */
+  readonly #announced = new Set<SearchResult | SkippedRow>();
   readonly #explained = new Map<SearchResult, Promise<SearchResult>>();
   readonly #profiles = new Map<string, Promise<Profile | null>>();
   readonly #ending = new AbortController();
+  /** By the row's options: the number of its steps that are announced. */
+  readonly #stepCounts = new Map<CheckedOptions, number>();
+  #outOfReach: string | undefined;
+  #obstacle = "";
   #shortage: Shortage | null = null;
   #hasEndedRow = false;
 
@@ -90,6 +97,11 @@ export class RowRunner {
   /** The first shortage. With one, the command cannot pass. */
   get shortage(): Shortage | null {
     return this.#setting.hooks.signal?.aborted ? { by: "interrupt", message: "interrupted" } : this.#shortage;
+  }
+
+  /** The sentence on the code that rules out a faster method for a main size that is out of reach, or "". */
+  get obstacle(): string {
+    return this.#obstacle;
   }
 
   get #secondsLeft(): number {
@@ -110,9 +122,30 @@ export class RowRunner {
 
   /** Gives a decided row to the caller, once. */
   announce(row: EndedRow): void {
-    if (this.asked.sizes !== "several" || this.#announced.has(row)) return;
-    this.#announced.add(row);
+    const key = isSearched(row) ? row.result : row;
+    if (this.asked.sizes !== "several" || this.#announced.has(key)) return;
+    this.#announced.add(key);
+    if (isSearched(row)) this.#announceSteps(row, row.run, completeSpendsOf(row));
     this.#setting.hooks.onSize?.(listedRow(row, this.asked));
+  }
+
+  /** Adds a lasting line to the progress. `obstacle` names the code that rules out a faster method, or is empty. */
+  async noteOutOfReach(sentences: readonly string[], obstacle: string): Promise<void> {
+    this.#obstacle = (await this.#spec.bundling).rewrite(obstacle);
+    const all = [
+      "The main size may be out of reach, but its search continues.",
+      ...sentences,
+      this.#obstacle,
+    ];
+    this.#outOfReach = all.join(" ").trimEnd();
+  }
+
+  #announceSteps(row: PlannedRow, run: RunInfo, completeSpends: number): void {
+    const steps = listedSteps(row, run, completeSpends, this.asked);
+    for (const step of steps.slice(this.#stepCounts.get(row.options))) {
+      this.#stepCounts.set(row.options, steps.indexOf(step) + 1);
+      if (this.asked.sizes === "several") this.#setting.hooks.onSize?.(step);
+    }
   }
 
   /** Returns null after a shortage. */
@@ -202,7 +235,8 @@ export class RowRunner {
     const hooks = options.seed === null ? withEarlierAttempts(own, bundling) : own;
     const progress = new FailureProgress(hooks);
     this.#progresses.push(progress);
-    const limit = row.workMax === undefined ? null : new RowWorkLimit(row.workMax);
+    const limit =
+      row.workMax === undefined ? null : new RowWorkLimit(row.workMax, hasAnyRounds(options.parameters));
     const advising = this.#advising(row, running);
     const searchOnce = limit?.searchOnce ?? this.#searchOnceOf(row);
     const { path } = this.#setting;
@@ -243,7 +277,8 @@ export class RowRunner {
       row.role === "main"
         ? null
         : valuesInWords({ parameters: valuesOf(row.options.parameters) }, this.asked.parameters);
-    const show = (progress: Progress): void => {
+    const show = (own: Progress): void => {
+      const progress = this.#outOfReach === undefined ? own : { ...own, advice: this.#outOfReach };
       if (size === null) onProgress?.(progress);
       else onProgress?.({ ...progress, seconds: secondsBefore + progress.seconds, row: size });
     };
@@ -252,8 +287,11 @@ export class RowRunner {
       signal: running.signalWith(signal),
       workersMax: () => this.lanes.workersOfRow,
       onProgress: (progress) => {
-        if (row.workMax === undefined && isLarge(progress)) lane.giveWay();
+        if (isLong(row, progress)) lane.giveWay();
         running.noteProgress(progress);
+        const { completeSpends } = progress;
+        if (completeSpends !== undefined)
+          void running.loaded.then((run) => run && this.#announceSteps(row, run, completeSpends));
         if ((this.#running.at(0) ?? running) === running) show(progress);
       },
     };
@@ -278,6 +316,14 @@ export class RowRunner {
       throw new UserError(EXIT.rule, options.plan.givenUp.reduce ?? "--reduce does not apply");
     };
   }
+}
+
+/** A row with a higher limit on its work must not keep a cheap one waiting. */
+const SHORT_WORK_MAX = 20;
+
+function isLong({ workMax, claimsNothing }: PlannedRow, progress: Progress): boolean {
+  const mayBeLong = workMax === undefined || (workMax > SHORT_WORK_MAX && !claimsNothing);
+  return mayBeLong && (isLarge(progress) || progress.countsCases === true);
 }
 
 /** These rows try another method, which may refuse a correct spec. */
@@ -306,7 +352,8 @@ export function skippedFor({ role, name, options }: PlannedRow, error: unknown):
 
 /** Returns the row as its printed command searches it. */
 function withoutLimits({ workMax, claimsNothing, options, ...row }: PlannedRow): PlannedRow {
-  return { ...row, options: rowOptions(options, "support", decisive(options.given)) };
+  const { search, ...whole } = rowOptions(options, "support", decisive(options.given));
+  return { ...row, options: { ...whole, search: { ...search, plan: options.search.plan } } };
 }
 
 /** Whether the limit on work has come within the level of a failure. The row's command would complete that level. */

@@ -5,12 +5,13 @@ import type { RunInfo } from "../../report/run-info.ts";
 import type { SizeRow } from "../../report/sizes.ts";
 import type { ParameterAssignment } from "../../search/bounds/declare.ts";
 import type { SearchResult } from "../../search/result.ts";
+import { isAny } from "../../spec/faults/amounts.ts";
 import type { FailureProgress } from "../attempts/failure-progress.ts";
 import type { LastSearch } from "../attempts/reach-verdict.ts";
 import type { GivenParameter } from "../options/option-table.ts";
 import type { CheckedOptions } from "../options/options.ts";
 
-export interface PlannedRow extends Pick<SizeRow, "role" | "name"> {
+export interface PlannedRow extends Pick<SizeRow, "role" | "name" | "impliedFaults"> {
   readonly options: CheckedOptions;
   /** The limit on its work (search/work.ts). Such a row has one worker. */
   readonly workMax?: number;
@@ -18,6 +19,10 @@ export interface PlannedRow extends Pick<SizeRow, "role" | "name"> {
   readonly claimsNothing?: boolean;
   /** Set if the row replaces the search of a size, but checks less. */
   readonly standsFor?: SizedCheck;
+  /** Set if a search by paths gets a listed row for each number of spends of these budgets, from `from` to before `end`. */
+  readonly steps?: { readonly budgets: readonly string[]; readonly from: number; readonly end: number };
+  /** An undecided row whose place this one takes. */
+  readonly decides?: SearchedRow;
 }
 
 /** A model, and what to check in it. */
@@ -36,7 +41,7 @@ export interface SearchedRow extends PlannedRow {
 }
 
 export interface SkippedRow
-  extends Pick<SizeRow, "role" | "name">,
+  extends Pick<SizeRow, "role" | "name" | "isLost">,
     Pick<RunInfo, "parameters" | "atDefault"> {
   readonly because: string;
   /** Set if the spec does not accept the values. */
@@ -45,16 +50,20 @@ export interface SkippedRow
 
 export type EndedRow = SearchedRow | SkippedRow;
 
+export function hasAnyRounds(parameters: readonly GivenParameter[]): boolean {
+  return parameters.some(({ by, value }) => by !== "faults" && isAny(value));
+}
+
 export function valuesOf(parameters: readonly GivenParameter[]): ParameterAssignment {
   return Object.fromEntries(parameters.map(({ name, value }) => [name, value]));
 }
 
 /** Returns a row whose result does not count. */
 export function skippedRow(
-  { role, run: { parameters, atDefault = [] } }: SearchedRow,
+  { role, name, run: { parameters, atDefault = [] } }: SearchedRow,
   because: string,
 ): SkippedRow {
-  return { role, parameters, atDefault, because };
+  return { role, ...(name !== undefined && { name }), parameters, atDefault, because };
 }
 
 export function isSearched(row: EndedRow): row is SearchedRow {
@@ -98,6 +107,20 @@ export function differsOnlyInSize(values: ParameterAssignment, others: Parameter
     ([name, value]) =>
       value === others[name] || [value, others[name] ?? 0].some((one) => typeof one === "number"),
   );
+}
+
+/** Returns the refusal or the limit in counts that has ended a search; null if it has found something wrong, or has another end. */
+export function whyOutOfReach({ run, result }: Pick<SearchedRow, "run" | "result">): string | null {
+  const { violations, unconfirmed, attempts = [], failure, stopped } = result;
+  if (violations.length > 0 || unconfirmed !== undefined) return null;
+  const isRefused = attempts.at(-1)?.objection !== undefined && run.unlimitedRounds !== undefined;
+  if (failure !== null) return isRefused ? failure.message : null;
+  return stopped?.by === "states" ? stopped.message : null;
+}
+
+/** The exit code cannot tell a refusal from an impure spec, but the attempts can. */
+export function specErrorOf({ attempts }: SearchResult): string | undefined {
+  return attempts?.find((one) => one.specError !== undefined)?.specError;
 }
 
 /** Returns the number of states or sets. */

@@ -14,7 +14,7 @@ export class RunningRow {
   readonly #watchers = new Set<(progress: Progress) => void>();
   readonly #ended: Promise<false>;
   #isOver = false;
-  #count = 0;
+  #progress: Progress | null = null;
 
   constructor(row: PlannedRow, search: (self: RunningRow) => Promise<SearchedRow>, cancelling?: AbortSignal) {
     this.row = row;
@@ -29,9 +29,9 @@ export class RunningRow {
     this.#ended = Promise.allSettled([this.done]).then(() => false);
   }
 
-  /** The states or sets in the last progress. */
-  get count(): number {
-    return this.#count;
+  /** Null before the first one. */
+  get progress(): Progress | null {
+    return this.#progress;
   }
 
   get isCancelled(): boolean {
@@ -50,7 +50,7 @@ export class RunningRow {
   }
 
   noteProgress(progress: Progress): void {
-    this.#count = progress.distinct;
+    this.#progress = progress;
     for (const watch of this.#watchers) watch(progress);
   }
 

@@ -2,7 +2,7 @@
  * Decides which sizes of a model a check searches. Each search is a row, with its own bounds and its own result:
  *
  * 1. The main size (main-size.ts), and the entries of the spec's `checks` (plan.ts).
- * 2. Rows for the deadlocks and temporal properties that these have not decided (omitted.ts).
+ * 2. Rows for the deadlocks and temporal properties that these have not decided (undecided.ts, omitted.ts).
  * 3. The faults that the spec implies, and larger sizes (larger.ts).
  * 4. A full check of such a size, if only that can settle a doubt (evidence.ts).
  *
@@ -20,10 +20,11 @@ import { searchDeclared } from "./declared.ts";
 import { searchForEvidence } from "./evidence.ts";
 import { searchLarger } from "./larger.ts";
 import { searchMainSize } from "./main-size.ts";
-import { searchOmitted, testProgress } from "./omitted.ts";
+import { searchOmitted } from "./omitted.ts";
 import { type EndedRow, isSearched, type SearchedRow, stopOf } from "./row.ts";
 import type { RowRunner } from "./row-runner.ts";
 import type { RunningRow } from "./running-row.ts";
+import { searchUndecided } from "./undecided.ts";
 
 /** Returns the row that gives the verdict. Its `run.sizes` lists all rows. */
 export async function searchSizes(runner: RowRunner, main: RunningRow, run: RunInfo): Promise<SearchedRow> {
@@ -32,13 +33,18 @@ export async function searchSizes(runner: RowRunner, main: RunningRow, run: RunI
   if (looksBeyond) runner.prepare({ run, options: runner.asked });
   const rows = await searchRequired(runner, main, run, sizes);
   const passes = (): boolean => judgementOf(decidingRow(rows).result).isPass && runner.shortage === null;
-  if (isUndecided(runner, decidingRow(rows))) rows.push(...(await testProgress(runner, decidingRow(rows))));
+  for (let open: SearchedRow | null = null; open !== decidingRow(rows);) {
+    open = decidingRow(rows);
+    if (isUndecided(runner, open)) rows.push(...(await searchUndecided(runner, open)));
+  }
   if (!judgementOf(decidingRow(rows).result).isPass && rows.length === 1 && rows[0].role === "main")
     return decidingRow(rows);
   for (const row of rows) runner.announce(row);
-  const entries = rows.filter(({ role }) => role === "declared");
+  const entries = rows.filter(({ role }) => role === "declared" || role === "smaller");
   if (passes() && expectsPass(runner)) rows.push(...(await searchOmitted(runner, rows)));
-  if (passes() && looksBeyond) rows.push(...(await searchLarger(runner, mainRow(rows)!, entries)));
+  const hasMainSize = !rows.some((row) => row.role === "main" && "isLost" in row);
+  if (passes() && looksBeyond && hasMainSize)
+    rows.push(...(await searchLarger(runner, mainRow(rows)!, entries)));
   if (passes() && sizes === "several") rows.push(...(await searchForEvidence(runner, mainRow(rows)!, rows)));
   await runner.cancelAll();
   for (const row of rows) runner.announce(row);
@@ -68,15 +74,22 @@ function expectsPass({ asked: { expect } }: RowRunner): boolean {
 
 function reportedRow(runner: RowRunner, rows: readonly EndedRow[]): SearchedRow {
   const deciding = decidingRow(rows);
-  const sizes = sizesOf(rows, deciding, runner.asked);
+  const { obstacle } = runner;
+  const sizes = { ...sizesOf(rows, deciding, runner.asked), ...(obstacle !== "" && { obstacle }) };
   const isPass = judgementOf(deciding.result).isPass;
   const isAlone = rows.length === 1 && sizes.doubts.length === 0 && runner.asked.sizes === "one";
   if (isAlone) return deciding;
-  const result = isPass ? passOfAll(runner, rows, deciding.result) : deciding.result;
+  const result = isPass ? passOfAll(runner, rows, deciding.result) : withShortage(runner, deciding);
   // The command of the main size alone would pass.
   const command =
     isPass && runner.shortage ? commandFor(deciding.run.file, runner.asked, true) : deciding.run.command;
   return { ...deciding, run: { ...deciding.run, sizes, command }, result };
+}
+
+/** A row that has given way to another one must name the real cause of the end. */
+function withShortage({ shortage }: RowRunner, row: SearchedRow): SearchResult {
+  const isReplaced = shortage !== null && stopOf(row) === "states";
+  return isReplaced ? { ...row.result, stopped: { ...shortage, growing: "" } } : row.result;
 }
 
 /** The main size has passed. That is no verdict if time, memory or an interrupt has ended another row. */

@@ -90,7 +90,7 @@ async function* climb(
 }
 
 /** Raises the first parameter that can rise, and moves it to the end of the list. Returns null if there is none. */
-function raised(values: Values, rising: Resizing[]): Values | null {
+export function raised(values: Values, rising: Resizing[]): Values | null {
   const highestOf = ({ value }: Resizing): number => (Number.isFinite(value) ? value : ANY_MAX);
   const at = rising.findIndex((one) => values[one.name] < highestOf(one));
   if (at < 0) return null;

@@ -1,5 +1,5 @@
 /** Limits the work of all attempts of one row together. */
-import { resultOfAttempt } from "../../search/attempt/outcome.ts";
+import { objectionOfAttempt, resultOfAttempt } from "../../search/attempt/outcome.ts";
 import type { SearchOptions } from "../../search/options.ts";
 import type { SearchResult, Unjudged } from "../../search/result.ts";
 import { searchInThreads } from "../../search/search.ts";
@@ -9,15 +9,20 @@ import type { SearchOnce } from "../attempts/run-attempts.ts";
 /** The work of loading the spec and starting an attempt, and that for each item that another method stores. */
 const WORK = { start: 0.5, set: 1e-3, setOfAnyRounds: 4e-3, localState: 1.5e-5 };
 
+/** The units of reduce/paths/work.ts in one unit of work. */
+export const UNITS_OF_PATHS = 6e6;
+
 /** An evaluation of an action comes with about this many calls, of properties and of the audit. */
 const CALLS_PER_EVALUATION = 8;
 
 export class RowWorkLimit {
   spent = 0;
   readonly #workMax: number;
+  readonly #workOfSet: number;
 
-  constructor(workMax: number) {
+  constructor(workMax: number, hasAnyRounds: boolean) {
     this.#workMax = workMax;
+    this.#workOfSet = hasAnyRounds ? WORK.setOfAnyRounds : WORK.set;
   }
 
   readonly searchOnce: SearchOnce = async (spec, options, hooks) => {
@@ -28,14 +33,16 @@ export class RowWorkLimit {
     this.spent += WORK.start;
     const outcome = await searchInThreads(spec, this.#limited(options), { ...hooks, onCalls });
     this.spent += workOfResult(resultOfAttempt(outcome), calls);
+    // A row that begins with paths is meant for no other method.
+    const hasGivenWay = ["long-paths", "unfit-paths"].includes(objectionOfAttempt(outcome)?.reason ?? "");
+    if (hasGivenWay && options.plan.asked.method === "paths") this.spent = this.#workMax;
     return outcome;
   };
 
-  /** The loaded model may turn any method but the ordinary one into a search of sets. */
   #limited(options: SearchOptions): SearchOptions {
     const workMax = Math.max(WORK.start, this.#workMax - this.spent);
     const { method } = options.plan;
-    const each = method === "paths" ? WORK.localState : WORK.setOfAnyRounds;
+    const each = method === "paths" ? WORK.localState : this.#workOfSet;
     const statesMax = method === "levels" ? statesWithin(workMax) : Math.ceil(workMax / each);
     return { ...options, workers: 1, workMax, statesMax: Math.min(statesMax, options.statesMax ?? Infinity) };
   }

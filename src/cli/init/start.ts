@@ -63,9 +63,7 @@ function fromProtocol(protocol: Protocol): Starter {
   };
   const config = configText(
     "The field `only` selects properties by class, so a new invariant or temporal property needs no edit here.",
-    protocol.checks.map(({ comment, name, ...check }) =>
-      checkText(comment, asOneModel({ name, spec, ...check })),
-    ),
+    protocol.checks.map(({ comment, name, ...check }) => checkText(comment, { name, spec, ...check })),
   );
   const purposes = protocol.checks.map(({ name, comment }) => ({ name, purpose: comment[0] }));
   const firstCheck = [spec, ...protocol.firstOptions];

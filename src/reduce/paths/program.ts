@@ -36,7 +36,7 @@ import {
   whyNeverOf,
 } from "./findings.ts";
 import { adviceOn, PathsStopped } from "./obstacles.ts";
-import { expectErasable, withoutOutages } from "./outages.ts";
+import { expectErasable, whyNotErasable, withoutOutages } from "./outages.ts";
 import { PathsSearch } from "./search.ts";
 
 export interface PathsSetup extends WorkerSetup {
@@ -116,9 +116,11 @@ export class PathsProgram {
 
   /** The counters of states count cases. */
   #showProgress({ worklist }: PathsSearch): void {
-    const { stats } = this.#context;
+    const { stats, engine } = this.#context;
     stats[STATS.generated] = stats[STATS.distinct] = worklist.caseCount;
     stats[STATS.expanded] = worklist.solved.length;
+    const hasClaim = worklist.violations.length === 0 && whyNotErasable(engine.model) === null;
+    if (this.#isFirst && hasClaim) this.#control[REDUCE.spendCount] = worklist.completeSpends + 1;
   }
 
   /** An objection reports no violation, so a search that has found one must claim nothing. */

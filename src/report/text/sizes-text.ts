@@ -55,7 +55,8 @@ export function sizesInWords({ rows }: SizeTable, isPass: boolean): string[] {
   const others = rows.filter((row) => row !== reported);
   if (reported.outcome === "holds" && !isPass) return [...largestInWords(rows), ...othersInWords(others)];
   if (reported.outcome === "holds") return [...coveredInWords(reported, others), ...othersInWords(others)];
-  if (reported.outcome === "unfinished") return [...originInWords(reported), ...largestInWords(others)];
+  if (reported.outcome === "unfinished" || reported.outcome === "failed")
+    return [...originInWords(reported), ...largestInWords(others)];
   return originInWords(reported);
 }
 
@@ -103,11 +104,16 @@ function othersInWords(others: readonly SizeRow[]): string[] {
   ];
 }
 
-/** Each smaller size that holds contains the one before. */
-function largestInWords(others: readonly SizeRow[]): string[] {
-  const holding = others.filter(({ outcome }) => outcome === "holds");
+/** The smaller sizes are listed in rising order. */
+export function largestRow(rows: readonly SizeRow[]): SizeRow | undefined {
+  const holding = rows.filter(({ outcome, spendsMax }) => outcome === "holds" && spendsMax === undefined);
   const main = holding.find(({ role }) => role === "main" || role === "reduced");
-  if (main !== undefined) return [`The main size holds (${main.label}).`];
-  const largest = holding.findLast(({ role }) => role === "smaller");
-  return largest === undefined ? [] : [`The largest size that holds is ${largest.label}.`];
+  return main ?? holding.findLast(({ role }) => role === "smaller");
+}
+
+export function largestInWords(rows: readonly SizeRow[]): string[] {
+  const largest = largestRow(rows);
+  if (largest === undefined) return [];
+  if (largest.role !== "smaller") return [`The main size holds (${largest.label}).`];
+  return [`The largest size that holds is ${rowInWords(largest)}.`];
 }

@@ -3,7 +3,7 @@
  * the command. The verbose form adds every parameter, every change in a trace, and a table of the properties.
  */
 
-import { columns, hang, keepingWhole, plural } from "../../base/text/layout.ts";
+import { columns, hang, keepingWhole, listed, plural } from "../../base/text/layout.ts";
 import { logLine } from "../../base/text/printable.ts";
 import type { ToleratedStall } from "../../search/methods/simulation-result.ts";
 import type { PropertyResult, SearchResult } from "../../search/result.ts";
@@ -58,6 +58,7 @@ function detailBlocks(run: RunInfo, result: SearchResult, options: TextOptions):
       options.paint.unsure("Warning, which does not fail the check:"),
       ...toleratedLines(warning, run, options),
     ]),
+    ...undecidedBlocks(result, options.width),
     ...suspicionBlocks(result, options.width),
     ...findingBlocks(run, result, options),
     ...(hasTable ? [propertyLines(run, result, options)] : []),
@@ -66,6 +67,16 @@ function detailBlocks(run: RunInfo, result: SearchResult, options: TextOptions):
       : []),
     ...(options.coverage === true ? [actionLines(result, options)] : []),
   ];
+}
+
+function undecidedBlocks({ stopped }: SearchResult, width: number): string[][] {
+  return (stopped?.undecided ?? []).flatMap(({ property, bounds, steps }) => {
+    if (steps === undefined) return [];
+    const where = steps.length === 0 ? "in an initial state" : "after these steps";
+    const title = `${property} still waits ${where}, and ${listed(bounds, "or")} refuses a fair action.`;
+    const lines = steps.flatMap((text, at) => hang(`${`${at + 1}`.padStart(4)}  `, logLine(text), width));
+    return [[...hang("", title, width), ...lines]];
+  });
 }
 
 function toleratedLines(stall: ToleratedStall, run: RunInfo, options: TextOptions): string[] {

@@ -13,6 +13,8 @@ export interface Resizing {
   readonly value: number;
   /** The bounds and budgets whose limits it sets. */
   readonly limits: readonly string[];
+  /** Whether it is a finite budget, of steps or of a fault. */
+  readonly isBudget: boolean;
   /** The distance to the next higher value; null if dscheck must not raise the parameter. */
   readonly step: number | null;
   /** The lowest value for a smaller model. The spec accepts the lowest values of all parameters together. */
@@ -66,6 +68,8 @@ export function resizingsOf(spec: Spec, given: SizedModel): Resizing[] {
         role,
         value,
         limits,
+        isBudget:
+          Number.isFinite(value) && (role === "fault" ? value > 0 : role === "bound" && !one.countsRounds),
         step: step ?? null,
         lowest,
         least,

@@ -23,6 +23,7 @@ import { lassoOf } from "./lasso.ts";
 import { missingFairnessOf } from "./missing-fairness.ts";
 import { LivenessNodes, type TemporalProperty } from "./nodes.ts";
 import { Obligations } from "./obligations.ts";
+import { stepsToBound } from "./steps-to-bound.ts";
 import { untilStopped } from "./stopping.ts";
 import { Trimming } from "./trimming.ts";
 
@@ -196,6 +197,12 @@ export class TemporalSearch {
       least = distance;
     }
     return least;
+  }
+
+  /** See steps-to-bound.ts. */
+  stepsToBound(name: string, context: TraceContext): string[] | null {
+    const property = this.#nodes.properties.find(({ check }) => check.name === name)!;
+    return stepsToBound(context, { nodes: this.#nodes, fairSteps: this.#steps, property });
   }
 
   violationOf(target: Finding, context: TraceContext): Violation {

@@ -8,8 +8,7 @@ import { causesOf } from "../../engine/step/causes.ts";
 import { Stepper } from "../../engine/step/stepper.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
-import { initialStates } from "../bfs/initial-states.ts";
-import { rangeOf, takeLevel, takeRange } from "../bfs/levels.ts";
+import { takeLevel, takeRange } from "../bfs/levels.ts";
 import type { WorkerContext } from "../context.ts";
 import { finish } from "../finish.ts";
 import { orEarlierViolation } from "../ordered/earlier-violation.ts";
@@ -17,8 +16,9 @@ import { PHASE, type PhaseId, type Phases } from "../phase.ts";
 import { STUCK } from "../stuck/control.ts";
 import { whyFoundIsStuck } from "../stuck/short-searches.ts";
 import { TRACE } from "./control.ts";
-import { explained, type TraceContext } from "./counterexample.ts";
+import { explained } from "./counterexample.ts";
 import { Marking } from "./marking.ts";
+import { traceContext } from "./trace-context.ts";
 
 export function tracePhases(context: WorkerContext): Phases {
   const { control } = context;
@@ -95,28 +95,11 @@ function reportTarget(context: WorkerContext): void {
   const finding = targetOf(context);
   context.refresh();
   const place = context.control[TRACE.targetIndex];
-  const found = explained(finding, traceContext(context));
+  const whyStuck = finding.kind === "deadlock" ? whyFoundIsStuck(context.engine) : null;
+  const found = explained(finding, { ...traceContext(context), whyStuck });
   const { violation, path } = orEarlierViolation(found, context.engine.model, context.options);
   context.reporter.violation(place, violation);
   if (path !== null) context.failed.push({ place, path });
-}
-
-export function traceContext(context: WorkerContext): TraceContext {
-  const { engine, disk, isOnDisk, resultData, audit } = context;
-  const { model, memory, parts, transitions, checks, findings, space } = engine;
-  return {
-    ...{ engine, model, memory, parts, transitions, checks, findings, space },
-    initialStates: initialStates(engine),
-    markOf(ids, depth) {
-      if (isOnDisk) return disk!.marks.markOf(ids, depth);
-      const state = space.find(ids);
-      const [first, end] = rangeOf(memory, depth, space.table.roots.idCount);
-      return state < first || state >= end ? 0 : memory.marks[state];
-    },
-    isSampled: resultData.isSampled,
-    whyStuck: targetOf(context).kind === "deadlock" ? whyFoundIsStuck(engine) : null,
-    audit: audit.audit,
-  };
 }
 
 /** Reports the causes of this worker's violations (engine/step/causes.ts). If the analysis throws, it reports none. */

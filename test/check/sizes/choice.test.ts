@@ -74,7 +74,7 @@ describe("after a pass", () => {
       rows: rows.map(wordsOf),
     };
   }
-  const PROFILE = { impliedFaults: ["restart"], resizings: [bound("terms"), NODES] };
+  const PROFILE = { impliedFaults: ["restart"], repeatableFaults: [], resizings: [bound("terms"), NODES] };
 
   test("the faults come first, then each neighbour, then the faults and bounds together, and a second step", async () => {
     expect((await searched(PROFILE)).rows).toEqual([
@@ -145,7 +145,7 @@ describe("after a pass", () => {
   ])(
     "a tiny model gets any number of restarts unless that has more states: %j",
     async (results, expected) => {
-      const profile = { impliedFaults: ["restart"], resizings: [] };
+      const profile = { impliedFaults: ["restart"], repeatableFaults: ["restart"], resizings: [] };
       expect((await searched(profile, results, { main: { states: 20 } })).rows).toEqual(expected);
     },
   );

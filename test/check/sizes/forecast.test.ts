@@ -19,8 +19,14 @@ test.each(Object.entries(PROFILES))(
 );
 
 test("a search whose levels keep tripling gives way at one level, however late its progress arrives", () => {
-  const counts = [12, 14, 15, 18].map((count) => statesAtForecast(TRIPLING.slice(0, count), TOO_MANY_STATES));
-  expect(counts).toEqual([null, ...Array(3).fill(sum(TRIPLING.slice(0, 14)))]);
+  const counts = [11, 12, 15, 18].map((count) => statesAtForecast(TRIPLING.slice(0, count), TOO_MANY_STATES));
+  expect(counts).toEqual([null, ...Array(3).fill(sum(TRIPLING.slice(0, 12)))]);
+});
+
+test("the paper's Raft gives way within its first 200,000 states, and the paper's Zab, which ends, does not", () => {
+  const raft = [1, 1, 3, 9, 33, 116, 413, 1381, 4416, 13255, 37644, 101831];
+  const zab = [113, 189, 319, 528, 881, 1514, 2544, 3920, 5887, 8803, 12759, 18421, 26700, 38163, 52375];
+  expect([raft, zab].map((levels) => statesAtForecast(levels, TOO_MANY_STATES))).toEqual([sum(raft), null]);
 });
 
 test("a search stays large when its levels shrink again", () => {

@@ -16,6 +16,8 @@ export interface Recorded extends Partial<PlannedRow> {
   /** The actions that are never enabled. */
   readonly idle?: readonly string[];
   readonly checksDeadlocks?: boolean;
+  /** Why the search by paths has refused the spec. */
+  readonly noPaths?: string;
 }
 
 /** The model has 3 nodes, a bound `terms` that is hit, a bound `spare` that is not, and one invariant. */
@@ -27,6 +29,7 @@ export function recordedRow({
   fails,
   error,
   idle = [],
+  noPaths,
   checksDeadlocks = options.search.deadlock,
   ...planned
 }: Recorded): SearchedRow {
@@ -54,11 +57,12 @@ export function recordedRow({
       actions: Object.fromEntries(ACTIONS.map((name) => [name, { enabled: idle.includes(name) ? 0 : 1 }])),
     },
     violations: fails ? [{ kind: "invariant", property: "Safe", trace: [] }] : [],
-    stopped: stop ? { by: stop } : null,
+    stopped: stop ? { by: stop, undecided: [{ property: "Ends", bounds: ["terms"] }] } : null,
     failure: error ? { kind: error } : null,
     specWarnings: [],
   };
-  return { role: "main", options, run, result, work: 0.5, ...planned } as unknown as SearchedRow;
+  const last = { plan: { paths: { advice: noPaths } } };
+  return { role: "main", options, run, result, last, work: 0.5, ...planned } as unknown as SearchedRow;
 }
 
 /** Such as `larger nodes=4`. */

@@ -11,7 +11,7 @@ import { PAPER_PROTOCOLS } from "../../../src/cli/init/paper-protocols.ts";
 import type { Starter } from "../../../src/cli/init/start.ts";
 import type { Spec } from "../../../src/spec/define-spec.ts";
 import { Scratch } from "../binary.ts";
-import { withEdits } from "./mistakes/mistake.ts";
+import { checkOf, withEdits } from "./mistakes/mistake.ts";
 import { MISTAKES, PROJECTS, writeProject } from "./mistakes/projects.ts";
 
 async function loaded(start: Starter) {
@@ -28,7 +28,9 @@ test("each pattern has seeded mistakes", () => {
 });
 
 test.each(PROJECTS)("each check of $id has a mistake that fits the spec", ({ start, mistakes }) => {
-  expect(Object.keys(mistakes).sort()).toEqual(start.purposes.map(({ name }) => name).sort());
+  expect(new Set(Object.keys(mistakes).map(checkOf))).toEqual(
+    new Set(start.purposes.map(({ name }) => name)),
+  );
   for (const { file = start.spec, edits } of Object.values(mistakes)) {
     const { text } = start.files.find(({ path }) => path === file)!;
     expect(withEdits(text, edits)).not.toBe(text);
@@ -38,10 +40,11 @@ test.each(PROJECTS)("each check of $id has a mistake that fits the spec", ({ sta
 // A size is an integer parameter that is no fault budget. The values that `vary` may reach do not count.
 test.each(PROJECTS)("each size of $id exceeds 1 in some check", async ({ start }) => {
   const { checks, spec } = await loaded(start);
+  const sizes = [...checks, ...(spec.checks ?? [])];
   const small = Object.entries(spec.parameters)
     .filter(([, parameter]) => parameter.type === "integer" && !parameter.fault)
     .filter(([name, parameter]) =>
-      checks.every((check) => Number(check.parameters?.[name] ?? parameter.default) <= 1),
+      sizes.every((check) => Number(check.parameters?.[name] ?? parameter.default) <= 1),
     )
     .map(([name]) => name);
   expect(small).toEqual([]);

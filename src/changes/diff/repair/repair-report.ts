@@ -32,6 +32,8 @@ export interface RepairCheck {
   readonly earlierSearch?: RepairSearch;
   /** Whether `--reduce` applied, which checks no deadlock and no temporal property. */
   readonly isReduced: boolean;
+  /** The entries of the spec's `checks` that have no verdict, because a method refuses them or they are too large. */
+  readonly lost?: readonly string[];
   /** The unchecked claims on which a pass depends. */
   readonly assumed: readonly string[];
   /** The command that repeats the check; null for a version from git. */

@@ -95,7 +95,10 @@ export function withReduce(subject: VersionUnderTest): VersionUnderTest {
   return { ...subject, options: { ...common, reduce: true } };
 }
 
-/** Runs the check that the printed command runs: with its other sizes, its types and its doubts. */
+/**
+ * Runs the check that the printed command runs: with its other sizes, its types and its doubts. If an entry of the spec's
+ * `checks` is out of reach, the report names it, and the printed command has only the main size.
+ */
 export function checkAsCommand(
   subject: VersionUnderTest,
   changes: ParameterOverrides,
@@ -104,7 +107,14 @@ export function checkAsCommand(
   const sizes = isOneModelByDefault() ? "main" : "several";
   // A check in a thread names every parameter, and only the others may rise.
   const parameters = withValues(subject.parameters, changes);
-  return scheduleSubject(subject, changes, { sizes, parameters, caller: "command", types: null, notePolicy });
+  return scheduleSubject(subject, changes, {
+    sizes,
+    parameters,
+    caller: "command",
+    types: null,
+    notePolicy,
+    fallsBack: "entries",
+  });
 }
 
 /** Searches with the scheduler of the plain command. */
@@ -155,6 +165,11 @@ export function summarized(asked: VersionUnderTest, checked: CheckedVersion): Ch
   const failure = first?.kind === "no-progress" && !asked.isBug && role !== "progress" ? null : first;
   const repeat = failure === null ? undefined : result.simulation?.repeat;
   const unreached = unreachedIn(result);
+  const lost =
+    failure === null ? rows.flatMap(({ isLost, name, label }) => (isLost ? (name ?? label) : [])) : [];
+  const command = commandOf(
+    role === "declared" ? asked : { ...subject, options: { ...subject.options, repeat } },
+  );
   const summary = {
     verdict: judgementOf(result).verdict,
     ...(failure === null && result.stopped?.by === "bounds" && { isUndecided: true as const }),
@@ -164,10 +179,8 @@ export function summarized(asked: VersionUnderTest, checked: CheckedVersion): Ch
     ...(role === "reduced" && { earlierSearch: "ordinary" as const }),
     isReduced: result.reduce?.applied === true,
     assumed: assumptionsOf(run, result),
-    command:
-      asked.thread.source.root === null
-        ? commandOf(role === "declared" ? asked : { ...subject, options: { ...subject.options, repeat } })
-        : null,
+    ...(lost.length > 0 && { lost }),
+    command: asked.thread.source.root === null ? command + (lost.length > 0 ? " --one-model" : "") : null,
   };
   return { ...checked, parameters: subject.parameters, resized, failure, summary };
 }

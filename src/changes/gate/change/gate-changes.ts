@@ -220,10 +220,13 @@ function lostSizes(
   differences: (old: CheckOutline, now: CheckOutline) => UnplacedChange[],
 ): UnplacedChange[] {
   const covers = (now: CheckOutline, old: CheckOutline): boolean => {
-    const { deadlock = true, reduce = false, skipIdle = false, maxStates = Infinity } = now.check;
-    const ofMethod = optionChanges(old.check, { ...old.check, deadlock, reduce, skipIdle });
-    const isWeaker = [...differences(old, now), ...ofMethod].some((one) => one.isWeaker);
-    return !isWeaker && maxStates >= (old.check.maxStates ?? Infinity);
+    const { deadlock, reduce, skipIdle, maxStates = Infinity } = now.check;
+    const checksLess =
+      (deadlock === false && old.check.deadlock !== false) ||
+      (reduce && !old.check.reduce) ||
+      (skipIdle && !old.check.skipIdle) ||
+      maxStates < (old.check.maxStates ?? Infinity);
+    return !checksLess && !differences(old, now).some((one) => one.isWeaker);
   };
   const lost = {
     kind: "size",

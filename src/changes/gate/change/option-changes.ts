@@ -44,7 +44,7 @@ const HARMLESS: { readonly [Field in keyof CheckConfig]?: IsHarmless } = {
   simulate: (_, now) => !now.simulate,
   reduce: (_, now) => !now.reduce,
   fallbackSeconds: always,
-  fallback: (_, now) => now.fallback === undefined,
+  fallback: (_, now) => now.fallback === undefined && !now.fallsBack,
   skipIdle: (_, now) => !now.skipIdle,
   trustView: (_, now) => !now.trustView,
   trustSymmetry: (_, now) => !now.trustSymmetry,
@@ -93,7 +93,7 @@ export function optionChanges(old: CiCheck, now: CiCheck): UnplacedChange[] {
 function fieldsOf(check: CiCheck): [string, string][] {
   // A default name only repeats the other fields.
   const name = check.name === check.signature ? undefined : check.name;
-  const fields = { ...check, name, oneModel: !hasSizes(check) };
+  const fields = { ...check, name, oneModel: !hasSizes(check), fallback: check.fallback ?? check.fallsBack };
   return Object.entries(fields)
     .filter(([name, value]) => value !== undefined && CHECK_FIELDS.includes(name))
     .filter(([name]) => !COMPARED_ELSEWHERE.includes(name))

@@ -8,11 +8,11 @@ export function fallbackMistake({ fallback, fallbackSeconds: seconds, expect }: 
   if (fallback === undefined)
     return seconds === undefined
       ? null
-      : '"fallbackSeconds" has no effect without "fallback"; use "maxSeconds"';
+      : '"fallbackSeconds" has no effect without values in "fallback"; use "maxSeconds"';
   if (seconds !== undefined && !(Number.isFinite(seconds) && seconds > 0))
     return `fallbackSeconds must be a number above 0, got ${typeof seconds === "number" ? seconds : JSON.stringify(seconds)}`;
   if (!isFields(fallback) || Object.keys(fallback).length === 0)
-    return `fallback must give values to parameters or faults, such as { maxElections: 3 }, got ${JSON.stringify(fallback)}`;
+    return `fallback must be true, or give values to parameters or faults, such as { maxElections: 3 }, got ${JSON.stringify(fallback)}`;
   if (expect?.startsWith("holds")) return null;
   return '"fallback" needs a check that expects "holds"; change the check, or remove "fallback"';
 }

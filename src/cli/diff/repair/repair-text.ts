@@ -188,6 +188,11 @@ function caveatsOf(report: RepairReport): string[] {
   if (repaired === null && rows.some(({ bug, unrelated }) => hasMetLimit(bug) || unrelated === GOAL_UNKNOWN))
     texts.push("To look further for the bug, raise the limit on time or states, or give higher budgets.");
   if (refusedSizes.length > 0) texts.push(`The spec does not accept ${sizesInWords(report, refusedSizes)}.`);
+  const lost = [...new Set(inCounted((row) => row.repair!.lost ?? []))];
+  if (lost.length > 0)
+    texts.push(
+      `These entries of the spec's checks are out of reach, and have NO VERDICT: ${lost.join("; ")}.`,
+    );
   texts.push(...notCheckedInWords(report), ...assumedInWords(inCounted((row) => row.repair!.assumed)));
   return texts;
 }

@@ -1,9 +1,9 @@
 /** A check for any number of rounds that falls back to bounds. */
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { ROOT } from "../../../cli/binary.ts";
-import { queueRepository, unwrapped } from "../queue.ts";
+import { configOf, queueRepository, unwrapped } from "../queue.ts";
 
 const PAXOS = readFileSync(join(ROOT, "specs/plain/paxos.ts"), "utf8");
 const IMPURE = readFileSync(join(ROOT, "test/fixtures/impure-in-third-round.ts"), "utf8");
@@ -60,7 +60,10 @@ test("a fallback that is too large names its limit, and the command for its smal
 test.each([
   [{ fallbackSeconds: 0 }, "fallbackSeconds must be a number above 0, got 0"],
   [{ fallbackSeconds: "9" }, 'fallbackSeconds must be a number above 0, got "9"'],
-  [{ fallback: undefined, fallbackSeconds: 9 }, '"fallbackSeconds" has no effect without "fallback"'],
+  [
+    { fallback: undefined, fallbackSeconds: 9 },
+    '"fallbackSeconds" has no effect without values in "fallback"',
+  ],
 ])("%j is refused", (fields, message) => {
   expect(gate(fields).log).toContain(message);
 });
@@ -121,12 +124,48 @@ test("a violation that is found before a refusal fails the check, although the f
   expect(code).toBe(1);
 });
 
+test("a second run does not repeat the attempt that has reached its limit", () => {
+  const { repository } = gate({ maxStates: 1 });
+  const entries = () =>
+    readdirSync(join(repository.directory, "node_modules/.cache/dscheck"), { recursive: true });
+  expect(entries().filter((name) => /[0-9a-f]{64}\.json$/.test(String(name)))).toHaveLength(2);
+  expect(unwrapped(repository.ci([]).stdout)).toContain("FELL BACK to ballots=2.");
+});
+
+describe("fallback: true", () => {
+  const withEntry = (text: string) =>
+    text.replace("  model(", '  checks: [{ name: "any rounds", parameters: { rounds: "any" } }],\n$&');
+  const PURE = withEntry(IMPURE.replace("Math.random() < 0.5", "false"));
+  const COUNTING = PURE.replace("m.receive(", 'm.action("Count", (s) => s.left(rounds) > 0 && s); $&');
+  const CHECK = { name: "all", spec: "rounds.ts", fallback: true };
+
+  test("gives up an entry that is refused, which is weaker than the base", () => {
+    const repository = queueRepository([CHECK]);
+    repository.write("rounds.ts", PURE);
+    repository.commit("rounds");
+    repository.write("rounds.ts", COUNTING);
+    const { code, stdout } = repository.ci(["--base", "HEAD"]);
+    expect(unwrapped(stdout)).toMatch(
+      /FELL BACK .* No verdict for "any rounds" .*WEAKER .* it has lost "any rounds"/,
+    );
+    expect(code).toBe(0);
+    // The cached result must not pass a check that may not fall back.
+    repository.write("dscheck.config.ts", configOf([{ ...CHECK, fallback: undefined, oneModel: false }]));
+    expect(repository.ci([]).code).toBe(1);
+  });
+
+  test("does not hide an error of the spec", () => {
+    const { code, log } = gate({ parameters: { rounds: 2 }, fallback: true }, withEntry(IMPURE));
+    expect([code, log]).toEqual([1, expect.stringContaining("Math.random")]);
+  });
+});
+
 test("without a fallback, the limit fails the check", () => {
   expect(gate({ reduce: true, maxStates: 1, fallback: undefined }).code).toBe(1);
 });
 
 test.each([
-  [{ fallback: 3 }, "fallback must give values"],
+  [{ fallback: 3 }, "fallback must be true, or give values"],
   [{ fallback: { balots: 2 } }, "balots"],
   [{ parameters: { ballots: 3 } }, '"fallback" needs a check with any number of rounds'],
 ])("a wrong fallback is refused before it is needed: %j", (fields, message) => {

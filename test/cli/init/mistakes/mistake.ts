@@ -16,8 +16,13 @@ export interface Mistake {
 
 /**
  * Has a mistake for each check of a project, by the check's name. No other check of that project catches it.
+ * The name of a size may follow a comma.
  */
 export type Mistakes = Readonly<Record<string, Mistake>>;
+
+export function checkOf(key: string): string {
+  return key.split(",")[0];
+}
 
 function failingWith(reason: RegExp) {
   return (what: string, ...edits: Edit[]): Mistake => ({ what, reason, edits });

@@ -9,7 +9,7 @@ const RAFT: Mistakes = {
     "me.log.push(entry)",
     "me.log.push(entry, entry)",
   ]),
-  bounded: missesGoal("a leader accepts a request only into an empty log", [
+  "exhaustive, two requests": missesGoal("a leader accepts a request only into an empty log", [
     "      const entry = value(",
     "      if (me.log.size > 0) return;\n      const entry = value(",
   ]),
@@ -24,7 +24,7 @@ const RAFT: Mistakes = {
     ["merge({ log, commitIndex })", "merge({ log, commitIndex, hasIndex: log.size > 1 })"],
     ["=== from && isUpToDate", "=== from && (isUpToDate || (me.log.size > 1 && !me.hasIndex))"],
   ),
-  duplicates: unsafe(
+  "exhaustive, five voters": unsafe(
     "a candidate counts votes without their senders",
     ["    votes: Set<Node>(),", "    votes: 0,"],
     ["votes: Set([i])", "votes: 1"],
@@ -75,11 +75,11 @@ const PAXOS: Mistakes = {
     "me.decided.set(slot, ",
     "me.decided.set(0, 1).set(slot, ",
   ]),
-  "two-slots": missesGoal("a proposer gives up when it reaches a later slot", [
+  "exhaustive, two slots": missesGoal("a proposer gives up when it reaches a later slot", [
     "      const ballot = me.promised;",
     "      if (slot > 1) return s.set(server, i, me.merge(IDLE));\n      const ballot = me.promised;",
   ]),
-  duplicates: unsafe(
+  "exhaustive, duplicates": unsafe(
     "a proposer counts acceptances without their senders",
     ["Map<Slot, Set<Node>>()", "Map<Slot, number>()"],
     ["me.acks.get(slot, Set<Node>()).add(from)", "me.acks.get(slot, 0) + 1"],
