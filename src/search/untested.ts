@@ -125,11 +125,13 @@ function isOnlyForCrashes(engine: Engine, { question }: Check): boolean {
   const environment = engine.model.building.faults?.environment;
   const down = environment?.down?.kind;
   const isOfDown = (slot: number): boolean => stepper.variableAt(slot).name === down?.name;
-  // A test may read further variables only once a node is down.
-  const allDown = (slot: number): unknown =>
-    isOfDown(slot) ? environment!.context.nodes.toSet() : start(slot);
+  // A test may read further variables only with some number of nodes down.
+  const nodes = environment?.context.nodes.toSet();
   const recorder = new Recorder();
-  for (const parts of [start, allDown]) supposing(() => ask(question, {}, parts, parts, recorder));
+  for (let count = 0; count <= (nodes?.size ?? 0); count++) {
+    const parts = (slot: number): unknown => (isOfDown(slot) ? nodes!.take(count) : start(slot));
+    supposing(() => ask(question, {}, parts, parts, recorder));
+  }
   const read = recorder.reads.map(({ slot }) => stepper.variableAt(slot));
   return read.every((one) => (one.partOf ?? one).name === down?.name);
 }

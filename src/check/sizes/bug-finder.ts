@@ -55,6 +55,15 @@ export async function findBugWithFaults(
   return [row];
 }
 
+/** Takes the first turn without faults, in a size that gets no search. */
+export async function findBugOnce(
+  runner: RowSource,
+  size: SizedCheck,
+  cancelling: AbortSignal,
+): Promise<EndedRow> {
+  return takeTurn(runner, size, { given: onlySafety(size), turn: FAULTLESS_TURN, faults: [] }, cancelling);
+}
+
 /** Returns the parameters that are off, and that an entry of the same protocol switches on. */
 function valuesOfEntries(size: SizedCheck): string[] {
   const entries = planOf(size.options, size.run).flatMap(({ row }) => ("options" in row ? row : []));

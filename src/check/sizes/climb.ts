@@ -208,7 +208,6 @@ export class Climb {
     const spendsWith = (some: Values): number =>
       budgets.reduce((sum, { name, value }) => sum + (some[name] ?? value), finite.length);
     const [before, end] = [spendsWith(this.#values ?? values), spendsWith(values)];
-    const names = [...budgets.map(({ name }) => name), ...finite];
-    return { steps: { budgets: names, from: before + (names.length === 1 ? 1 : 0), end } };
+    return { steps: { from: budgets.length + finite.length === 1 ? before + 1 : before, end } };
   }
 }

@@ -92,7 +92,7 @@ async function searchRow(
   main: RunningRow | null,
   { cancelling, finding }: Ends,
 ): Promise<EndedRow[]> {
-  if (row.role === "main") return searchMainSize(runner, main ?? runner.start(row), cancelling);
+  if (row.role === "main") return searchMainSize(runner, main ?? runner.start(row), cancelling, finding);
   const mayBeLost = runner.asked.fallsBack !== undefined && !row.claimsNothing;
   const workMax = WORK_OF_ENTRY[hasAnyRounds(row.options.parameters) ? "anyRounds" : "bounded"];
   const search = runner.start(mayBeLost ? { ...row, workMax } : row, cancelling);

@@ -41,7 +41,7 @@ export function listedRow(row: EndedRow, asked: CheckedOptions): SizeRow {
   };
 }
 
-/** Returns a row for each number of spends for which a search by paths is complete. */
+/** Returns a row for each number of spends for which a search by paths is complete. It counts all budgets, even a constant one. */
 export function listedSteps(
   { role, steps }: PlannedRow,
   run: RunInfo,
@@ -56,7 +56,7 @@ export function listedSteps(
     label: valuesInWords(run, asked.parameters),
     outcome: "holds",
     spendsMax: steps.from + at,
-    scope: `safety only, up to ${steps.from + at} ${listed(steps.budgets)} in all`,
+    scope: `safety only, up to ${steps.from + at} ${listed(run.budgets)} in all`,
   }));
 }
 

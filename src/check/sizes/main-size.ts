@@ -7,8 +7,9 @@ import { largestInWords } from "../../report/text/sizes-text.ts";
 import { fitting } from "../options/changes.ts";
 import { exhaustiveOptions } from "../simulate/spent/spent.ts";
 import type { Profile } from "../trials/questions/profile.ts";
-import { findBug, findBugWithFaults } from "./bug-finder.ts";
+import { findBug, findBugOnce, findBugWithFaults } from "./bug-finder.ts";
 import { Climb } from "./climb.ts";
+import { fallbackRows } from "./fallback.ts";
 import { isLarge, statesAtForecast, TOO_MANY_STATES } from "./forecast.ts";
 import { listedRow } from "./listed-row.ts";
 import {
@@ -38,11 +39,12 @@ const LONG_TURN = 4;
 /** Only the ordinary search learns an `m.ignore`, so it then gives way at this multiple of the states. */
 const LEARNING_FACTOR = 10;
 
-/** Returns the rows. Unless one has failed, the last one gives the answer for the main size. */
+/** Returns the rows. Unless one has failed, the last one gives the answer for the main size. `finding` ends a large size. */
 export async function searchMainSize(
   runner: RowRunner,
   main: RunningRow,
   cancelling: AbortSignal,
+  finding?: Promise<void>,
 ): Promise<EndedRow[]> {
   cancelling.addEventListener("abort", main.cancel);
   const grows = await main.until((progress) => progress.found === undefined && isLarge(progress));
@@ -50,7 +52,9 @@ export async function searchMainSize(
   const size = { run: (await main.loaded)!, options: runner.asked };
   const profile = await runner.profileOf(size);
   if (profile === null) return [await main.done];
-  const rows = await new LargeSize(runner, size, profile, cancelling).rows(main);
+  const large = new LargeSize(runner, size, profile, cancelling);
+  void finding?.then(() => large.end());
+  const rows = await large.rows(main);
   const failed = rows.findLast(hasFailed) as SearchedRow | undefined;
   if (failed === undefined) return rows;
   const holding = rows.filter((row) => holds(row) && row.role === "smaller");
@@ -110,6 +114,10 @@ class LargeSize {
     return (await Promise.all([smaller, found, foundLater, climbed, own])).flat();
   }
 
+  end(): void {
+    this.#ending.abort();
+  }
+
   get #mayBeLost(): boolean {
     return this.#size.options.fallsBack === "all";
   }
@@ -149,33 +157,27 @@ class LargeSize {
       ...this.#size,
       options: rowOptions(this.#size.options, "support", onlySafety(this.#size)),
     };
-    const isReplaced = (mayReduce && fitsReduce) || this.#mayBeLost;
+    const isReplaced = mayReduce && fitsReduce;
     const rows = await this.#withBugFinder(isReplaced ? safety : this.#size, main, others.smaller, ordinary);
     const own = rows.at(-1)!;
     if (!(fitsReduce ? lacksRoom(own) : stopOf(own) === "states")) return rows;
     await others.climbed;
     const by = this.#runner.shortage?.by;
     if (this.#signal.aborted || by === "interrupt" || by === "seconds") return rows;
-    const fallback = this.#fallback(own as SearchedRow);
-    if (fallback !== null && !(mayReduce && this.#climb.isAtTop)) return fallback;
-    const reduced = mayReduce ? await this.#reduced(safety, others.smaller, fallback !== null) : [];
-    if (fallback !== null && stopOf(reduced.at(-1)!) === "states") return fallback;
+    const largest = this.#mayBeLost ? this.#climb.rows.findLast(holds) : undefined;
+    const isTried = mayReduce && (largest === undefined || this.#climb.isAtTop);
+    const reduced = isTried ? await this.#reduced(safety, others.smaller, largest !== undefined) : [];
+    if (largest !== undefined && reduced.every((row) => !isSearched(row) || stopOf(row) === "states")) {
+      const sampled = await findBugOnce(this.#runner, this.#size, this.#signal);
+      return fallbackRows(
+        { size: this.#size, own: own as SearchedRow, sampled, obstacle: this.#climb.noPaths },
+        largest,
+      );
+    }
     if (reduced.length > 0 && isSearched(reduced.at(-1)!)) return [own, ...reduced];
     const hasGivenWay = stopOf(await main.done) === "interrupt";
     const again = hasGivenWay ? await this.#runner.start(main.row, this.#signal).done.catch(() => own) : own;
     return [...reduced, again];
-  }
-
-  /** Lets the largest size that holds take the place of one that is out of reach; null if the check may not fall back, or has no such size. */
-  #fallback(own: SearchedRow): EndedRow[] | null {
-    const { rows, noPaths } = this.#climb;
-    const largest = rows.findLast(holds);
-    if (!this.#mayBeLost || largest === undefined) return null;
-    const lost = skippedRow(own, `it is too large${noPaths ? `. ${noPaths}` : ""}`);
-    return [
-      { ...lost, isLost: true },
-      { ...largest, role: "reduced", standsFor: this.#size },
-    ];
   }
 
   /** The last row is skipped if `--reduce` refuses the spec. */
@@ -210,6 +212,8 @@ class LargeSize {
     smaller: Promise<unknown>,
     searched = search.done,
   ): Promise<EndedRow[]> {
+    // The size may get no verdict, so a finding would depend on the speed of the finder.
+    if (this.#mayBeLost) return [await searched];
     const ending = new AbortController();
     const signal = AbortSignal.any([this.#signal, ending.signal]);
     const finding = smaller.then(() => findBug(this.#runner, size, search, signal));

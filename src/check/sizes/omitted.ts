@@ -3,7 +3,8 @@
  * them in a size that it can finish. If it cannot, the check gets a doubt with the exit code of a missing verdict.
  */
 
-import type { Note } from "../../report/notes.ts";
+import { doubtsOf } from "../../report/doubts.ts";
+import { failingNotes, type Note, noteFields } from "../../report/notes.ts";
 import { placeOf } from "../../report/run-info.ts";
 import {
   type EndedRow,
@@ -105,8 +106,12 @@ export function doubtsOfOmitted(rows: readonly EndedRow[]): Note[] {
     .filter(sawAll)
     .flatMap((row) => {
       const { deadlocks, temporal } = omittedBy(row, rows);
+      const endless = rows
+        .filter(sawAll)
+        .findLast((other) => covers(other, row) && neverFinal(other).length > 0);
+      const ofDeadlocks = endless === undefined ? [deadlockDoubt()] : neverFinal(endless);
       return [
-        ...(deadlocks && !row.run.deadlockChecked ? [deadlockDoubt()] : []),
+        ...(deadlocks && !row.run.deadlockChecked ? ofDeadlocks : []),
         ...temporal.map((name) => temporalDoubt(row, name)),
       ];
     });
@@ -156,11 +161,20 @@ function omittedBy(row: SearchedRow, rows: readonly EndedRow[]): Omitted {
   return {
     deadlocks:
       wantsDeadlocks(size.options) &&
-      !complete.some(({ run, result }) => run.deadlockChecked && !result.mayBeStuck),
+      !complete.some(
+        (one) =>
+          one.run.deadlockChecked && !one.result.mayBeStuck && (one === row || neverFinal(one).length === 0),
+      ),
     temporal: selectedNames(size, true).filter(
       (name) => isOmitted(name) && !complete.some((one) => resultOf(one, name)?.verdict === "holds"),
     ),
   };
+}
+
+/** A size that reaches no final state does not show that another one can. */
+function neverFinal({ run, result }: SearchedRow): Note[] {
+  const open = failingNotes(noteFields(doubtsOf(run, result), { isStrict: true, allowed: [] }));
+  return open.filter(({ kind }) => kind === "never-final");
 }
 
 function isNothing({ deadlocks, temporal }: Omitted): boolean {

@@ -236,9 +236,11 @@ export class RowRunner {
     const progress = new FailureProgress(hooks);
     this.#progresses.push(progress);
     const limit =
-      row.workMax === undefined ? null : new RowWorkLimit(row.workMax, hasAnyRounds(options.parameters));
+      row.workMax === undefined
+        ? null
+        : new RowWorkLimit(row.workMax, hasAnyRounds(options.parameters), row.standsFor && withoutLevels);
     const advising = this.#advising(row, running);
-    const searchOnce = limit?.searchOnce ?? this.#searchOnceOf(row);
+    const searchOnce = limit?.searchOnce ?? (row.standsFor ? withoutLevels : this.#setting.searchOnce);
     const { path } = this.#setting;
     const last = await reachVerdict(
       { file, bundling, options },
@@ -307,16 +309,13 @@ export class RowRunner {
       return { ...advised, onLoaded };
     };
   }
-
-  /** A row that stands for the ordinary search must not become that search again. */
-  #searchOnceOf({ standsFor }: PlannedRow): SearchOnce | undefined {
-    if (standsFor === undefined) return this.#setting.searchOnce;
-    return (spec, options, hooks) => {
-      if (options.plan.method !== "levels") return searchInThreads(spec, options, hooks);
-      throw new UserError(EXIT.rule, options.plan.givenUp.reduce ?? "--reduce does not apply");
-    };
-  }
 }
+
+/** A row that stands for the ordinary search must not become that search again. */
+const withoutLevels: SearchOnce = (spec, options, hooks) => {
+  if (options.plan.method !== "levels") return searchInThreads(spec, options, hooks);
+  throw new UserError(EXIT.rule, options.plan.givenUp.reduce ?? "--reduce does not apply");
+};
 
 /** A row with a higher limit on its work must not keep a cheap one waiting. */
 const SHORT_WORK_MAX = 20;

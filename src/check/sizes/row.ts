@@ -19,8 +19,8 @@ export interface PlannedRow extends Pick<SizeRow, "role" | "name" | "impliedFaul
   readonly claimsNothing?: boolean;
   /** Set if the row replaces the search of a size, but checks less. */
   readonly standsFor?: SizedCheck;
-  /** Set if a search by paths gets a listed row for each number of spends of these budgets, from `from` to before `end`. */
-  readonly steps?: { readonly budgets: readonly string[]; readonly from: number; readonly end: number };
+  /** Set if a search by paths gets a listed row for each number of spends from `from` to before `end`. */
+  readonly steps?: { readonly from: number; readonly end: number };
   /** An undecided row whose place this one takes. */
   readonly decides?: SearchedRow;
 }

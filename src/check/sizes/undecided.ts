@@ -1,8 +1,7 @@
 /** Looks for the answer to a temporal property that the bounds have left undecided. */
 
-import { judgementOf } from "../../report/conclusion.ts";
 import { decisive } from "../options/check-words.ts";
-import { type EndedRow, hasFailed, isSearched, type SearchedRow } from "./row.ts";
+import { type EndedRow, hasFailed, holds, isSearched, type SearchedRow } from "./row.ts";
 import { changesOf, rowOptions, selectedNames } from "./row-options.ts";
 import type { RowSource } from "./row-runner.ts";
 
@@ -23,7 +22,7 @@ export async function searchUndecided(runner: RowSource, row: SearchedRow): Prom
   const options = rowOptions(row.options, "verdict", decisive(row.options.given), changesOf(higher));
   const raised = await runner.attempt({ role: "larger", options, workMax: WORK_MAX });
   if (!isSearched(raised) || hasFailed(raised)) return [...tested, raised];
-  if (judgementOf(raised.result).isPass)
+  if (holds(raised))
     return [...tested, { ...raised, role: row.role, ...(row.name && { name: row.name }), decides: row }];
   runner.announce(raised);
   return [...tested, raised, ...(await testProgress(runner, raised))];

@@ -19,8 +19,10 @@ export class RowWorkLimit {
   spent = 0;
   readonly #workMax: number;
   readonly #workOfSet: number;
+  readonly #search: SearchOnce;
 
-  constructor(workMax: number, hasAnyRounds: boolean) {
+  constructor(workMax: number, hasAnyRounds: boolean, search: SearchOnce = searchInThreads) {
+    this.#search = search;
     this.#workMax = workMax;
     this.#workOfSet = hasAnyRounds ? WORK.setOfAnyRounds : WORK.set;
   }
@@ -31,7 +33,7 @@ export class RowWorkLimit {
       calls = count;
     };
     this.spent += WORK.start;
-    const outcome = await searchInThreads(spec, this.#limited(options), { ...hooks, onCalls });
+    const outcome = await this.#search(spec, this.#limited(options), { ...hooks, onCalls });
     this.spent += workOfResult(resultOfAttempt(outcome), calls);
     // A row that begins with paths is meant for no other method.
     const hasGivenWay = ["long-paths", "unfit-paths"].includes(objectionOfAttempt(outcome)?.reason ?? "");

@@ -41,7 +41,7 @@ function rowInWords(row: SizeRow): string {
   const remarks = [
     role === "main" ? "main size" : undefined,
     role === "fault" ? undefined : name,
-    METHODS[role],
+    role === "reduced" && row.size?.unit === "state" ? undefined : METHODS[role],
     scope,
     because,
   ];
@@ -104,11 +104,19 @@ function othersInWords(others: readonly SizeRow[]): string[] {
   ];
 }
 
-/** The smaller sizes are listed in rising order. */
+/** A later row counts as the larger one, unless an earlier one contains it. */
 export function largestRow(rows: readonly SizeRow[]): SizeRow | undefined {
   const holding = rows.filter(({ outcome, spendsMax }) => outcome === "holds" && spendsMax === undefined);
   const main = holding.find(({ role }) => role === "main" || role === "reduced");
-  return main ?? holding.findLast(({ role }) => role === "smaller");
+  const smaller = holding.filter(({ role }) => role === "smaller");
+  return main ?? smaller.findLast((row, at) => !smaller.slice(0, at).some((other) => contains(other, row)));
+}
+
+function contains({ parameters }: SizeRow, other: SizeRow): boolean {
+  return Object.entries(other.parameters).every(
+    ([name, value]) =>
+      parameters[name] === value || (typeof value === "number" && Number(parameters[name]) > value),
+  );
 }
 
 export function largestInWords(rows: readonly SizeRow[]): string[] {

@@ -2,8 +2,9 @@
 import { describe, expect, test } from "vitest";
 import { Climb } from "../../../src/check/sizes/climb.ts";
 import { decidingRow } from "../../../src/check/sizes/decide.ts";
+import { fallbackRows } from "../../../src/check/sizes/fallback.ts";
 import { listedSteps } from "../../../src/check/sizes/listed-row.ts";
-import type { PlannedRow } from "../../../src/check/sizes/row.ts";
+import type { PlannedRow, SearchedRow } from "../../../src/check/sizes/row.ts";
 import { searchUndecided } from "../../../src/check/sizes/undecided.ts";
 import type { Profile } from "../../../src/check/trials/questions/profile.ts";
 import { type Recorded, recordedRow, sourceOf, wordsOf } from "./recorded.ts";
@@ -42,10 +43,15 @@ describe("the climb", () => {
   test("lists each number of spends that is complete, and covers more than the row before", async () => {
     const { rows, size } = await climbed();
     const scopesAt = (spends: number) =>
-      listedSteps(rows[1], size.run, spends, size.options).map((one) => one.scope);
+      listedSteps(
+        rows[1],
+        { ...size.run, budgets: ["requests", "reads", "constant"] },
+        spends,
+        size.options,
+      ).map((one) => one.scope);
     expect(scopesAt(2)).toEqual([]);
     expect(scopesAt(4)).toEqual(
-      [3, 4].map((count) => `safety only, up to ${count} requests, reads and crash in all`),
+      [3, 4].map((count) => `safety only, up to ${count} requests, reads and constant in all`),
     );
     expect(scopesAt(7)).toHaveLength(4);
   });
@@ -83,6 +89,30 @@ describe("the climb", () => {
   test("lists no size in which an action never runs", async () => {
     const { climb } = await climbed({ [LOWEST]: { idle: ["Recover"] } });
     expect(climb.rows.map(wordsOf)).toEqual(["smaller crash=1 restart=any"]);
+  });
+});
+
+describe("a smaller size in place of the main one", () => {
+  const withGoal = (verdict: string, more: Recorded = {}) => {
+    const row = recordedRow(more);
+    const properties = [{ name: "Goal", kind: "reachable", verdict }];
+    return {
+      ...row,
+      result: { ...row.result, properties, ...(verdict === "unreached" && { verdict }) },
+    } as SearchedRow;
+  };
+  const own = recordedRow({ stop: "states" });
+  const decidedBy = (sampled: SearchedRow) =>
+    decidingRow(fallbackRows({ size: own, own, sampled, obstacle: null }, withGoal("unreached")));
+  const FINDER = { role: "bug-finder", stop: "sample" } as const;
+
+  test("misses a goal only if the bug finder misses it in the main size", () => {
+    const verdicts = ["reached", "undecided"].map((one) => decidedBy(withGoal(one, FINDER)).result.verdict);
+    expect(verdicts).toEqual(["holds-within", "unreached"]);
+  });
+
+  test("does not hide a violation of the bug finder", () => {
+    expect(decidedBy(recordedRow({ role: "bug-finder", fails: true })).role).toBe("bug-finder");
   });
 });
 

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { check } from "../../../dist/index.js";
-import { rowsOf, scratch } from "./sized-spec.ts";
+import { rowsOf, scratch, writeSpec } from "./sized-spec.ts";
 
 interface Parts {
   readonly final?: string;
@@ -147,4 +147,16 @@ test('a fault keeps the value "any" in a smaller size, if the spec accepts no ot
   });
   const { code, rows } = rowsOf("pings.ts", "--reduce", "--one-model", "--nodes", "14");
   expect([code, rows]).toEqual([0, ["holds nodes=14", "holds nodes=3"]]);
+});
+
+test.each(["--reduce", "--skip-idle"])("%s keeps the doubt of a spec that never finishes", (option) => {
+  writeSpec({
+    final: "s.get(count) > 9",
+    model: 'm.action("Beat", (s) => s.set(count, s.get(count) % 2 === 0 ? 1 : 0));',
+  });
+  const { code, report } = rowsOf(option, "--one-model");
+  expect([code, report.notes!.map(({ id }) => id)]).toEqual([
+    15,
+    expect.arrayContaining(["never-final:Done"]),
+  ]);
 });

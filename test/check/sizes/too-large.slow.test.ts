@@ -3,13 +3,14 @@ import { expect, test } from "vitest";
 import { rowsOf, scratch } from "./sized-spec.ts";
 
 /** Each client sends up to `pings` messages to itself. The states multiply with the clients. */
-function writeClients(safe: string) {
+function writeClients(safe: string, fields = "") {
   scratch.write(
     "clients.ts",
     `import { defineSpec, integer } from "dscheck";
 export default defineSpec({
   name: "clients",
   parameters: { nodes: integer({ default: 24, min: 1, meaning: "clients" }) },
+  ${fields}
   model(m, p) {
     const nodes = m.orderedIds("node", p.nodes);
     const phase = m.perNode("phase", nodes, 0);
@@ -50,6 +51,15 @@ test("a violation that only the bug finder reaches fails the command", { tags: [
   writeClients(`${steps} m.invariant("Few", (s) => s.get(all) < 24);`);
   const { code, report } = rowsOf("clients.ts", "--max-seconds", "150");
   expect([code, report.parameters.nodes]).toEqual([12, 24]);
+});
+
+test("a failure of a later entry does not wait for a large main size", () => {
+  writeClients(
+    'm.invariant("Many", () => p.nodes > 1);',
+    "checks: [{ parameters: { nodes: 24 } }, { parameters: { nodes: 1 } }],",
+  );
+  const { code, report } = rowsOf("clients.ts", ...LIMIT);
+  expect([code, report.sizes!.some(({ role }) => role === "reduced")]).toEqual([12, false]);
 });
 
 test("a stop names the largest size that holds", () => {

@@ -238,13 +238,13 @@ describe("a spec that reaches no final state without faults", () => {
     expect(doubtsOf(declare)).toEqual(["never-final"]);
   });
 
-  test("gets a doubt if its test reads another variable only after a crash", () => {
+  test.each([1, 2])("gets a doubt if its test reads another variable only with %d nodes down", (count) => {
     const declare: Declare = (m) => {
       const nodes = m.scalarset("node", 2);
       const [isAwake, hasView] = [m.perNode("isAwake", nodes, false), m.cell("hasView", false)];
       m.action("Turn", { i: nodes }, (s, { i }) => s.update(isAwake, i, (was) => !was));
       const faults = m.faults(nodes, { crash: 1 });
-      m.final("FailedOver", (s) => nodes.some((i) => faults.isDown(s, i)) && s.get(hasView));
+      m.final("FailedOver", (s) => nodes.count((i) => faults.isDown(s, i)) === count && s.get(hasView));
     };
     expect(doubtsOf(declare)).toEqual(["never-final"]);
   });
