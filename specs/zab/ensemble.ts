@@ -436,13 +436,14 @@ export function declareEnsemble(
     return phase === "discovery" && followers.some((stage, j) => stage === "promised" && !counted.has(j));
   }
 
-  // A rival without followers also waits for that timeout, if the election has named it last.
+  // A rival without a quorum also waits for that timeout, with its followers, if the election has named it last.
   function hasDeliveredToAll(s: StateView, i: Node): boolean {
     const { role, phase, history, delivered } = s.get(server, i);
     if (role !== "leading" || phase !== "broadcast" || delivered !== history.size) return false;
     return nodes.others(i).every((j) => {
       const other = s.get(server, j);
-      if (other.role === "leading") return other.followers.isEmpty();
+      if (other.role === "leading") return other.followers.isEmpty() || !isSupported(other, rules, j);
+      if (other.leader !== null && other.leader !== i) return s.get(server, other.leader).followers.has(j);
       return other.leader === i && other.phase === "broadcast" && other.delivered === delivered;
     });
   }

@@ -151,7 +151,11 @@ test("ci fails a stall only with requireProgress", { tags: "costly" }, () => {
 test("walks look beyond the bounds of a model that a search has left undecided", {
   tags: "costly",
 }, async () => {
-  const report = await checked("bench/find/specs/ibft-305.ts", { simulate: true, properties: ["Decides"] });
+  const report = await checked("bench/find/specs/ibft-305.ts", {
+    simulate: true,
+    deadlock: false,
+    properties: ["Decides"],
+  });
   expect(report.verdict).toBe("no-progress");
 });
 

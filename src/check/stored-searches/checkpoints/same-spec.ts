@@ -117,12 +117,17 @@ export function differenceFrom(
     ];
   const reader = readerOf(now);
   if (reader !== null) return [`belongs to a spec ${reader}`, IMPORT_DATA];
-  if (about.words.join("\n") !== now.words.join("\n"))
+  if (searchIn(about) !== searchIn(now))
     return [
       `was written by ${shellCommand([displayPath(about.path), ...about.words])}`,
       "use the same options",
     ];
   return null;
+}
+
+/** A stored search is always that of one model, so `--one-model` makes no difference. */
+function searchIn({ words }: SearchedSpec): string {
+  return words.filter((word) => word !== "--one-model").join("\n");
 }
 
 /** Returns the name of the first source file or setting that has changed; null if the spec is the same. */

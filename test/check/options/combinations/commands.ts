@@ -49,9 +49,9 @@ vi.mock("../../../../src/check/load/spec-thread.ts", () => ({
       const properties = names.map((name) => ({ name, kind: "invariant" }) as const);
       return { checked: selectedAmong(properties, search.properties), names };
     }
-    async callOnce(): Promise<null> {
+    async callOnce(): Promise<{ text: string }> {
       now.ran.isGraphDrawn = true;
-      return null;
+      return { text: "digraph {}" };
     }
     async [Symbol.asyncDispose](): Promise<void> {}
     interrupt(): void {}
