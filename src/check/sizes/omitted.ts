@@ -3,9 +3,11 @@
  * them in a size that it can finish. If it cannot, the check gets a doubt with the exit code of a missing verdict.
  */
 
+import { isDeepStrictEqual } from "node:util";
 import { doubtsOf } from "../../report/doubts.ts";
 import { failingNotes, type Note, noteFields } from "../../report/notes.ts";
 import { placeOf } from "../../report/run-info.ts";
+import { valuesInWords } from "./listed-row.ts";
 import {
   type EndedRow,
   faultsOf,
@@ -50,6 +52,10 @@ export async function searchOmitted(runner: RowSource, rows: readonly EndedRow[]
     const isCovered = (): boolean => isNothing(omittedBy(row, known()));
     if (isCovered()) continue;
     for await (const covering of coveringSizes(runner, row)) {
+      // A size with the usual rounds in place of "any" may come again as the first smaller one.
+      const isSame = (one: EndedRow): boolean =>
+        isSearched(one) && isDeepStrictEqual(one.run.parameters, covering.run.parameters);
+      if (added.slice(first).some(isSame)) continue;
       added.push(covering);
       runner.announce(covering);
       // A larger size would be undecided too.
@@ -109,9 +115,8 @@ export function doubtsOfOmitted(rows: readonly EndedRow[]): Note[] {
       const endless = rows
         .filter(sawAll)
         .findLast((other) => covers(other, row) && neverFinal(other).length > 0);
-      const ofDeadlocks = endless === undefined ? [deadlockDoubt()] : neverFinal(endless);
       return [
-        ...(deadlocks && !row.run.deadlockChecked ? ofDeadlocks : []),
+        ...(deadlocks && !row.run.deadlockChecked ? deadlockDoubts(row, endless) : []),
         ...temporal.map((name) => temporalDoubt(row, name)),
       ];
     });
@@ -128,14 +133,23 @@ export function coversDeadlocks(rows: readonly EndedRow[]): boolean {
 const UNCOVERED =
   "and the ordinary search has decided that in no smaller size with its faults in which every action runs";
 
-function deadlockDoubt(): Note {
-  return {
-    kind: "not-checked",
-    name: "deadlocks",
-    message: `This method checks no deadlocks, ${UNCOVERED}`,
-    remedy: "Give --no-deadlock, and cover deadlocks in another check",
-    location: null,
-  };
+/** `endless` is the largest covering size, if it reaches no final state. That is a fact about the row only if it is the row's size. */
+function deadlockDoubts(row: SearchedRow, endless: SearchedRow | undefined): Note[] {
+  if (endless !== undefined && isDeepStrictEqual(endless.run.parameters, row.run.parameters))
+    return neverFinal(endless);
+  const why =
+    endless === undefined
+      ? UNCOVERED
+      : `and the largest size that the ordinary search has finished, ${valuesInWords(endless.run, [])}, reaches no final state without faults`;
+  return [
+    {
+      kind: "not-checked",
+      name: "deadlocks",
+      message: `This method checks no deadlocks, ${why}`,
+      remedy: "Give --no-deadlock, and cover deadlocks in another check",
+      location: null,
+    },
+  ];
 }
 
 function temporalDoubt({ run }: SizedCheck, name: string): Note {

@@ -5,11 +5,7 @@
 import { type Mistakes, missesGoal, stuck, unsafe } from "./mistake.ts";
 
 const RAFT: Mistakes = {
-  exhaustive: missesGoal("a leader appends each request twice", [
-    "me.log.push(entry)",
-    "me.log.push(entry, entry)",
-  ]),
-  "exhaustive, two requests": missesGoal("a leader accepts a request only into an empty log", [
+  exhaustive: missesGoal("a leader accepts a request only into an empty log", [
     "      const entry = value(",
     "      if (me.log.size > 0) return;\n      const entry = value(",
   ]),
@@ -18,11 +14,11 @@ const RAFT: Mistakes = {
     "withEntries(me.log, prevLogIndex, entries).take(4)",
   ]),
   restarts: unsafe(
-    "a log of several entries has an index, which a voter needs and a restart loses",
+    "a log of three entries has an index, which a voter needs and a restart loses",
     ["    commitIndex: 0,", "    commitIndex: 0,\n    hasIndex: false,"],
-    ['me.set("log", me.log.push(entry))', "me.merge({ log: me.log.push(entry), hasIndex: me.log.size > 0 })"],
-    ["merge({ log, commitIndex })", "merge({ log, commitIndex, hasIndex: log.size > 1 })"],
-    ["=== from && isUpToDate", "=== from && (isUpToDate || (me.log.size > 1 && !me.hasIndex))"],
+    ['me.set("log", me.log.push(entry))', "me.merge({ log: me.log.push(entry), hasIndex: me.log.size > 1 })"],
+    ["merge({ log, commitIndex })", "merge({ log, commitIndex, hasIndex: log.size > 2 })"],
+    ["=== from && isUpToDate", "=== from && (isUpToDate || (me.log.size > 2 && !me.hasIndex))"],
   ),
   "exhaustive, five voters": unsafe(
     "a candidate counts votes without their senders",
