@@ -41,6 +41,7 @@ test.each(ROWS)("in %s, only %s fails if %s", (_id, check, _what, start, mistake
   const failures = checks
     .filter(({ asExpected }) => asExpected !== true)
     .map(({ name, differences }) => [name, differences.join("\n")]);
-  expect(failures).toEqual([[check, expect.stringMatching(mistake.reason)]]);
+  const ofSearch = mistake.failsSearch ? [["exhaustive", expect.any(String)]] : [];
+  expect(failures).toEqual([...ofSearch, [check, expect.stringMatching(mistake.reason)]]);
   expect(code).toBe(1);
 });

@@ -60,10 +60,10 @@ test.each([
   expect([code, stdout]).toEqual([1, expect.stringContaining("got: VIOLATED")]);
 });
 
-test("the check exhaustive fails if an acceptor forgets its other slots", () => {
+test("the check two-slots fails if an acceptor forgets its other slots", () => {
   const forgets = (spec: string) =>
     spec.replace("me.accepted.set(slot, value(", "me.accepted.clear().set(slot, value(");
-  const { code, stdout } = gateOf("paper-paxos", forgets, "exhaustive");
+  const { code, stdout } = gateOf("paper-paxos", forgets, "two-slots");
   expect([code, stdout]).toEqual([1, expect.stringContaining("got: VIOLATED")]);
 });
 

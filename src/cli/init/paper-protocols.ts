@@ -2,7 +2,7 @@
  * The gates that `dscheck init` writes for the specs of examples/paper. One check searches the sizes of the spec. These are
  * small, because the specs have no shortcuts, so the bug finder goes further. All limits count work, and no time.
  *
- * Each check catches a mistake that the others miss. `restarts` has less work to spend than `bugs`, so it
+ * `restarts` has less work to spend than `bugs`, so it
  * starts with fewer requests or ballots. `vary` multiplies these by four.
  */
 import type { CheckConfig } from "../../changes/gate/config.ts";
@@ -118,6 +118,15 @@ export const PAPER_PROTOCOLS: readonly Protocol[] = [
   {
     ...paper("paxos", "Paxos", "--reduce", [
       EXHAUSTIVE,
+      {
+        name: "two-slots",
+        comment: [
+          "Two servers reach the goals with two slots. In the check above, one size suffices for a goal.",
+        ],
+        parameters: { nodes: 2, ballots: 2, slots: 2 },
+        reduce: true,
+        deadlock: false,
+      },
       finder(25_000),
       finderWithRestarts(15_000, { parameters: { ballots: 2, slots: 2 } }),
       progress({ parameters: { slots: 2 }, faults: RESTART }),

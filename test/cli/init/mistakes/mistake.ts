@@ -12,16 +12,22 @@ export interface Mistake {
   readonly edits: readonly Edit[];
   /** The path of the edited file in the project. The default is the spec. */
   readonly file?: string;
+  /** Set if the check `exhaustive` fails too. */
+  readonly failsSearch?: true;
 }
 
 /**
- * Has a mistake for each check of a project, by the check's name. No other check of that project catches it.
+ * Has a mistake for each check of a project, by the check's name. No other check of that project catches it, except with `failsSearch`.
  * The name of a size may follow a comma.
  */
 export type Mistakes = Readonly<Record<string, Mistake>>;
 
 export function checkOf(key: string): string {
   return key.split(",")[0];
+}
+
+export function alsoInSearch(mistake: Mistake): Mistake {
+  return { ...mistake, failsSearch: true };
 }
 
 function failingWith(reason: RegExp) {

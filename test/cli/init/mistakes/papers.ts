@@ -2,7 +2,7 @@
  * Mistakes in the specs of examples/paper. The other checks miss each one because of their sizes, faults or
  * properties.
  */
-import { type Mistakes, missesGoal, stuck, unsafe } from "./mistake.ts";
+import { alsoInSearch, type Mistakes, missesGoal, stuck, unsafe } from "./mistake.ts";
 
 const RAFT: Mistakes = {
   exhaustive: missesGoal("a leader accepts a request only into an empty log", [
@@ -43,7 +43,7 @@ const ZAB: Mistakes = {
     '.set(server, j, me.set("history", me.history.push(transaction)))',
     '.set(server, j, me.set("history", me.history.push(transaction).take(4)))',
   ]),
-  restarts: unsafe("a restart loses the promised epoch", ['["acceptedEpoch", ', "["]),
+  restarts: alsoInSearch(unsafe("a restart loses the promised epoch", ['["acceptedEpoch", ', "["])),
   progress: stuck("a late follower gets no COMMITLD", [
     'next.send(net, { type: "COMMITLD", from: i, to: j, count: me.delivered })',
     "next",
@@ -60,10 +60,12 @@ const VR: Mistakes = {
     ],
   ),
   bugs: unsafe("two replicas are a quorum in any cluster", ["f = nodes.majority - 1", "f = 1"]),
-  progress: stuck("a backup never ends its view change", [
-    "Replica({ view, lastNormal: view, log, commit: Math.max(me.commit, commit) })",
-    'me.merge({ view, lastNormal: view, log, commit: Math.max(me.commit, commit), status: "view-change" })',
-  ]),
+  progress: alsoInSearch(
+    stuck("a backup never ends its view change", [
+      "Replica({ view, lastNormal: view, log, commit: Math.max(me.commit, commit) })",
+      'me.merge({ view, lastNormal: view, log, commit: Math.max(me.commit, commit), status: "view-change" })',
+    ]),
+  ),
 };
 
 const PAXOS: Mistakes = {
@@ -71,7 +73,7 @@ const PAXOS: Mistakes = {
     "me.decided.set(slot, ",
     "me.decided.set(0, 1).set(slot, ",
   ]),
-  "exhaustive, two slots": missesGoal("a proposer gives up when it reaches a later slot", [
+  "two-slots": missesGoal("a proposer gives up when it reaches a later slot", [
     "      const ballot = me.promised;",
     "      if (slot > 1) return s.set(server, i, me.merge(IDLE));\n      const ballot = me.promised;",
   ]),
