@@ -114,7 +114,7 @@ export function doubtsOfOmitted(rows: readonly EndedRow[]): Note[] {
       const { deadlocks, temporal } = omittedBy(row, rows);
       const endless = rows
         .filter(sawAll)
-        .findLast((other) => covers(other, row) && neverFinal(other).length > 0);
+        .filter((other) => covers(other, row) && neverFinal(other).length > 0);
       return [
         ...(deadlocks && !row.run.deadlockChecked ? deadlockDoubts(row, endless) : []),
         ...temporal.map((name) => temporalDoubt(row, name)),
@@ -133,10 +133,11 @@ export function coversDeadlocks(rows: readonly EndedRow[]): boolean {
 const UNCOVERED =
   "and the ordinary search has decided that in no smaller size with its faults in which every action runs";
 
-/** `endless` is the largest covering size, if it reaches no final state. That is a fact about the row only if it is the row's size. */
-function deadlockDoubts(row: SearchedRow, endless: SearchedRow | undefined): Note[] {
-  if (endless !== undefined && isDeepStrictEqual(endless.run.parameters, row.run.parameters))
-    return neverFinal(endless);
+/** `allEndless` has the covering sizes that reach no final state. That is a fact about the row only if one is the row's size. */
+function deadlockDoubts(row: SearchedRow, allEndless: readonly SearchedRow[]): Note[] {
+  const own = allEndless.find(({ run }) => isDeepStrictEqual(run.parameters, row.run.parameters));
+  if (own !== undefined) return neverFinal(own);
+  const endless = allEndless.at(-1);
   const why =
     endless === undefined
       ? UNCOVERED
