@@ -16,7 +16,7 @@ import { seedCount } from "../support/full.ts";
 /** All but what depends on where the states are, on who was asked what, on all values at once, and causes. */
 function lasting(explored: Explored): unknown {
   const { storedBytes: _, ties: __, isOnDisk: ___, specWarnings: ____, growing: _____, ...known } = explored;
-  // What one process alone has seen. A cluster leaves the reach of final states to a smaller size.
+  // Only the search in memory records the audit and decides whether a final state stays reachable. A cluster does neither.
   const { audit: ______, mayBeStuck: _______, whyNever, ...rest } = known;
   const violations = rest.violations.map(({ causes: _, trace, ...violation }) => ({
     ...violation,

@@ -124,7 +124,7 @@ test("a violation that is found before a refusal fails the check, although the f
   expect(code).toBe(1);
 });
 
-test("a second run does not repeat the attempt that has reached its limit", () => {
+test("the attempt that has reached its limit is cached, and a second run still says that it fell back", () => {
   const { repository } = gate({ maxStates: 1 });
   const entries = () =>
     readdirSync(join(repository.directory, "node_modules/.cache/dscheck"), { recursive: true });
