@@ -82,5 +82,7 @@ export default defineSpec({
   const largest = report.sizes!.findLast(({ outcome }) => outcome === "holds")!;
   expect([code, report.parameters.top, largest.role]).toEqual([152, 500, "smaller"]);
   expect(largest.size!.count).toBe((Number(largest.parameters.top) + 1) ** 6);
-  expect(report.summary!.at(-1)!.text[1]).toBe(`The largest size that holds is ${largest.label}.`);
+  expect(report.summary!.at(-1)!.text[1]).toBe(
+    `The largest size that holds is ${largest.label} (safety only).`,
+  );
 });
