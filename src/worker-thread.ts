@@ -35,10 +35,10 @@ import { memoryNeeds, WorkerProgram } from "./search/worker.ts";
 import type { Prepared, WorkerData, WorkerMessage } from "./search/worker-messages.ts";
 import { bundlePath, COPY } from "./spec/call-site.ts";
 import type { Spec } from "./spec/define-spec.ts";
+import { listenToDoubts } from "./spec/doubts.ts";
 import { refuseAllEqualDefaults } from "./spec/equal-defaults.ts";
 import type { Model } from "./spec/model/model.ts";
 import type { WalkerResults } from "./spec/model/ordered.ts";
-import { listenToNotes } from "./spec/notes.ts";
 import { copyingTypes } from "./spec/values/record-types.ts";
 import type { WalkBatch } from "./walks/batch.ts";
 
@@ -58,7 +58,7 @@ interface Begun {
 
 export function run(setup: WorkerData, port: JobPort<WorkerMessage>): Promise<void> {
   beginSpecThread(setup.calls, setup.worker);
-  listenToNotes((observation) => port.post({ type: "observed", observation }));
+  listenToDoubts((observation) => port.post({ type: "observed", observation }));
   if (setup.options.task?.name === "tlc-walks") prepareWalker(setup.options, setup.worker);
   return new WorkerJob(setup, port).run();
 }

@@ -5,13 +5,13 @@ import { interruptible } from "../base/os/interrupt.ts";
 import { columns, hang } from "../base/text/layout.ts";
 import { printable } from "../base/text/printable.ts";
 import type { CommandArguments } from "../check/command-line/arguments.ts";
-import { notePolicyIn } from "../check/command-line/raw-options.ts";
+import { doubtPolicyIn } from "../check/command-line/raw-options.ts";
 import { documentText, paint, print, width } from "../check/command-line/terminal.ts";
-import { type OnNote, SpecThread } from "../check/load/spec-thread.ts";
-import { policyFor, withNotes } from "../check/notes/conclude.ts";
-import { NoteLog } from "../check/notes/note-log.ts";
+import { policyFor, withDoubts } from "../check/doubts/conclude.ts";
+import { DoubtLog } from "../check/doubts/doubt-log.ts";
+import { type OnDoubt, SpecThread } from "../check/load/spec-thread.ts";
 import type { DriveRequest, DriveResult } from "../real-code/replay/drive.ts";
-import { notesText } from "../report/text/notes-text.ts";
+import { doubtsText } from "../report/text/doubts-text.ts";
 
 const EXIT_CODES = { reproduced: EXIT.invariant, "not reproduced": EXIT.ok, "cannot follow": EXIT.mismatch };
 
@@ -21,17 +21,17 @@ export async function driveCommand(given: CommandArguments, json: boolean): Prom
   );
   if (driver === null || map === null)
     throw wrongOption("drive needs a driver and a map: dscheck drive TRACE --driver COMMAND --map FILE");
-  const notePolicy = notePolicyIn(given);
-  const log = new NoteLog(notePolicy);
+  const notePolicy = doubtPolicyIn(given);
+  const log = new DoubtLog(notePolicy);
   interruptible();
   const request = { trace: given.spec!, violation, map, driver, directory: process.cwd() };
   const driven = await driveInThread(request, log.add);
-  const report = withNotes(
+  const report = withDoubts(
     { ...driven, exitCode: EXIT_CODES[driven.answer] },
     log.notes,
     policyFor(map, notePolicy),
   );
-  const notes = notesText(report, { paint: paint(), width: width() });
+  const notes = doubtsText(report, { paint: paint(), width: width() });
   await print(json ? documentText(report) : drivenText(driven, true) + notes);
   return report.exitCode;
 }
@@ -39,12 +39,12 @@ export async function driveCommand(given: CommandArguments, json: boolean): Prom
 /** The driver processes end with the thread. */
 export function driveInThread(
   request: DriveRequest,
-  onNote: OnNote = new NoteLog().add,
+  onDoubt: OnDoubt = new DoubtLog().add,
 ): Promise<DriveResult> {
   const thread = new SpecThread<typeof import("../real-code/replay/drive.ts")>(
     new URL("../real-code/replay/drive.js", import.meta.url),
     {
-      onNote,
+      onDoubt,
     },
   );
   return thread.callOnce("drive", request);

@@ -41,7 +41,7 @@ export async function main(words: readonly string[]): Promise<void> {
 export async function runAndReturn(words: readonly string[]): Promise<number> {
   using _awake = keepThreadPoolAwake();
   (await import("../check/run/runner.ts")).checkInThisProcess();
-  (await import("../check/notes/note-log.ts")).forgetPrintedNotes();
+  (await import("../check/doubts/doubt-log.ts")).forgetPrintedDoubts();
   using _watching = watchProcess(words);
   return await exitCodeOf(words);
 }

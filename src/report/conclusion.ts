@@ -12,8 +12,8 @@ import { stopTraits } from "../engine/stop.ts";
 import type { BoundResult, SearchFailure, SearchResult, Unjudged, Verdict } from "../search/result.ts";
 import { assumptionsOf } from "./assumptions.ts";
 import { queuedOf } from "./counts.ts";
+import { failingDoubts } from "./doubts.ts";
 import { isTemporal } from "./lasso.ts";
-import { failingNotes } from "./notes.ts";
 import { REFINES, type RunInfo } from "./run-info.ts";
 
 /** The line `Verdict` starts with these words in capitals. It prints `-within` as `WITHIN BOUNDS`. */
@@ -88,7 +88,7 @@ function verdictOf({ failure, violations: [first], stopped, verdict }: SearchRes
 function kindOf(run: RunInfo, result: SearchResult, { verdict, isPass }: Judgement): ConclusionKind {
   const { properties, violations } = result;
   if (verdict === "stopped") return kindOfStop(result);
-  if (isPass && failingNotes(run.doubts).length > 0) return "in-doubt";
+  if (isPass && failingDoubts(run.doubts).length > 0) return "in-doubt";
   if (run.files?.refines !== undefined) {
     if (verdict === "violated" && isOfProperty(violations[0], REFINES)) return "does-not-refine";
     const refines = properties.some((one) => one.name === REFINES && one.verdict === "holds");

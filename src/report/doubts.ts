@@ -1,220 +1,178 @@
 /**
- * Lists all doubts of a check: the mistakes that the compiler or the search has noticed, and the ways in which a pass
- * has tested less than the spec declares. src/check/notes/conclude.ts decides what they mean for the exit code.
+ * The doubts of a command: which of them are accepted, which fail it, and their wording. A doubt is a reason not to
+ * trust a pass. Options and JSON fields, also stored ones, call it a note. src/report/doubts-of-check.ts lists those of a check.
  */
 
-import type { Place } from "../engine/step/trace.ts";
-import type { PropertyResult, SearchResult } from "../search/result.ts";
-import { judgementOf, lacksTemporal } from "./conclusion.ts";
-import { isTemporal } from "./lasso.ts";
-import { distinctNotes, idOfNote, type Note } from "./notes.ts";
-import { isLeftOut, placeOf, type RunInfo } from "./run-info.ts";
-import { typeDoubts } from "./type-check.ts";
+import { commaList } from "../base/comma-list.ts";
+import { listed, plural } from "../base/text/layout.ts";
+import type { Doubt } from "../search/result.ts";
 
-const WARNING_KINDS = ["never-enabled", "vacuous", "slip", "configuration"] as const;
+export type { Doubt };
 
-export type WarningKind = (typeof WARNING_KINDS)[number];
+/** The kind of the doubts that `m.accept` declares. Their name is an id, and their message is the reason. */
+export const ACCEPTED = "accepted";
 
-/** A doubt of one of the kinds that the JSON field `warnings` repeats. */
-export interface Warning {
-  readonly kind: WarningKind;
-  /** The name of the action, property or variable. */
-  readonly name: string;
-  /** A sentence without its full stop. */
-  readonly message: string;
-  readonly location: Place | null;
+/** Decides which doubts fail a command. */
+export interface DoubtPolicy {
+  /** Whether a doubt fails the command. Otherwise it is only a warning. */
+  readonly isStrict: boolean;
+  /** The entries of `allowNotes`. Each is an id or a kind. */
+  readonly allowed: readonly string[];
+  /** The kinds that fail the command (true) or only warn (false), whatever `isStrict` says. */
+  readonly kinds?: Readonly<Record<string, boolean>>;
+  /** The ids of the doubts that another search has removed. */
+  readonly settled?: readonly string[];
 }
 
-export function isWarningKind(kind: string): kind is WarningKind {
-  return WARNING_KINDS.some((one) => one === kind);
+export interface ReportedDoubt extends Doubt {
+  /** The text that `m.accept` and `--allow-note` take to accept this doubt. */
+  readonly id: string;
+  /** Whether the doubt fails a command that would pass. Absent only in reports of 0.10.0 and earlier. */
+  readonly fails?: boolean;
 }
 
-export function warningsOf({ doubts }: RunInfo): Warning[] {
-  return (doubts?.notes ?? []).flatMap(({ kind, name, message, location }) =>
-    isWarningKind(kind) ? { kind, name, message, location } : [],
-  );
+/** The doubts that one call of `m.accept`, or one entry of `allowNotes`, has accepted. */
+export interface AcceptedDoubts {
+  /** The accepted id or kind. */
+  readonly by: string;
+  /** The reason that `m.accept` gives; absent for `allowNotes`. */
+  readonly reason?: string;
+  readonly count: number;
+  /** The actions and properties in which they arose. */
+  readonly within: readonly string[];
 }
 
-/** Returns the doubts, likely causes before their effects, and the calls of `m.accept`. */
-export function doubtsOf(run: RunInfo, result: SearchResult): Note[] {
-  const { doubts = [], settled = [] } = run.sizes ?? {};
-  return [...ownDoubtsOf(run, result).filter((one) => !settled.includes(idOfNote(one))), ...doubts];
+/** The fields that the JSON documents of all commands have for doubts. */
+export interface DoubtFields {
+  /** The doubts, except the accepted ones; absent if there are none. */
+  readonly notes?: readonly ReportedDoubt[];
+  /** The accepted doubts; absent if there are none. */
+  readonly hiddenNotes?: readonly AcceptedDoubts[];
+  /** The accepted ids that match no doubt; absent if there are none, or if no doubt remains. */
+  readonly unmatchedNotes?: readonly string[];
 }
 
-/** A smaller size that decides the question removes this doubt. */
-export const MAY_BE_STUCK: Note = {
-  kind: "not-checked",
-  name: "final-states",
-  message: "The model is too large to decide whether every state can still reach a final state",
-  remedy: "Add a smaller size to the spec's checks, or cover it in another check",
-  location: null,
-};
-
-function ownDoubtsOf(run: RunInfo, result: SearchResult): Note[] {
-  const { isPass, foundNothing } = judgementOf(result);
-  return [
-    ...typeDoubts(run.types),
-    ...distinctNotes(run.notes ?? []).filter((note) => !describesSearch(note)),
-    ...slipsOf(run, result),
-    ...(foundNothing && run.declared.notation === undefined ? uncheckedOf(run, result) : []),
-    // A search that has found a failure needs no other sign that it has tested something.
-    ...(isPass ? [...neverEnabledOf(run, result), ...vacuousOf(run, result), ...cutOffOf(run, result)] : []),
-    ...(isPass && result.mayBeStuck ? [MAY_BE_STUCK] : []),
-  ];
+/** Returns the text that accepts a doubt. */
+export function idOfDoubt({ kind, name, within }: Pick<Doubt, "kind" | "name" | "within">): string {
+  return within === undefined ? `${kind}:${name}` : `${kind}:${name}@${within}`;
 }
 
-/** Whether a doubt says that something never happens. A search of another size may then remove it. */
-export function isAbsence({ kind }: Pick<Note, "kind">): boolean {
-  return ["never-enabled", "vacuous", "no-property", "unused"].includes(kind);
+/** Returns the entries that would accept a doubt, from the narrowest. */
+function entriesFor(note: Doubt): string[] {
+  return [idOfDoubt(note), `${note.kind}:${note.name}`, note.kind];
 }
 
-/** Whether a result shows that the action is enabled somewhere, or that the property applies. */
-export function closes(
-  { result, run }: { readonly run: RunInfo; readonly result: SearchResult },
-  { kind, name }: Pick<Note, "kind" | "name">,
-): boolean {
-  if (result.failure !== null) return false;
-  const tested = result.properties.filter(({ verdict }) => verdict !== "not-checked");
-  // Deadlocks and assertions are enough only if the spec has nothing else to test.
-  const hasOthers = run.declared.properties.length === 0 && (run.deadlockChecked || run.hasAssertions);
-  if (tested.length === 0 && !hasOthers) return false;
-  // With any number of rounds, an added behaviour may take an action that the spec never enables. A premise has a real trace.
-  const isExact = run.unlimitedRounds === undefined || (result.reduce?.rounds?.added ?? []).length === 0;
-  if (kind === "never-enabled") return isExact && (result.coverage.actions[name]?.enabled ?? 0) > 0;
-  if (kind === "no-property") return tested.some((one) => name !== "temporal" || isTemporal(one.kind));
-  const verdict = result.properties.find((property) => property.name === name)?.verdict;
-  return verdict === "violated" || (verdict === "holds" && judgementOf(result).sawAll);
+/** Splits the lists in `allowNotes`, and removes the brackets in which reports print an id. A known id may have commas. */
+function allowedEntries({ allowed }: DoubtPolicy, known: ReadonlySet<string>): string[] {
+  const bare = (entry: string): string => entry.replace(/^\[(.*)\]$/s, "$1");
+  return allowed.flatMap((text) => commaList(text, (entry) => known.has(bare(entry))).map(bare));
 }
 
-function describesSearch({ kind }: Note): boolean {
-  return kind === "depth-first";
-}
-
-/** Returns the remarks that only describe the search, and so are no doubts. */
-export function searchRemarks(
-  { notes = [], remarks = [] }: RunInfo,
-  { symmetryOff }: SearchResult,
-): string[] {
-  return [
-    ...(symmetryOff === undefined ? [] : [symmetryOff]),
-    ...remarks.filter(({ isOfSearch }) => isOfSearch),
-    ...distinctNotes(notes).filter(describesSearch),
-  ].map(({ message, location }) =>
-    location === null ? message : `${message} (${location.file}:${location.line})`,
-  );
-}
-
-function slipsOf({ remarks = [] }: RunInfo, { specWarnings }: SearchResult): Note[] {
-  return [
-    ...specWarnings.filter(({ kind }) => kind !== "unsent").map((one) => ({ ...one, kind: "slip" })),
-    ...remarks.filter(({ isOfSearch }) => !isOfSearch).map((one) => ({ ...one, kind: "configuration" })),
-  ];
-}
-
-/** Reports the properties that dscheck has left out by itself, or else that the check has no property. */
-function uncheckedOf(run: RunInfo, result: SearchResult): Note[] {
-  const leftOut = result.properties.filter((one) => isLeftOut(one) && one.why !== undefined);
-  if (leftOut.length > 0) return leftOut.map((one) => leftOutDoubt(run, one));
-  if (lacksTemporal(run, result)) {
-    const message = "The check tested no temporal property";
-    const remedy = "Declare one, for example with m.eventually, or remove the option that asks for one";
-    return [{ kind: "no-property", name: "temporal", message, remedy, location: null }];
+/** Divides doubts into remaining and accepted ones. `all` also has the calls of `m.accept`. */
+export function doubtFields(all: readonly Doubt[], policy: DoubtPolicy): DoubtFields {
+  const doubts = all.filter(({ kind }) => kind !== ACCEPTED);
+  const known = new Set(doubts.flatMap(entriesFor));
+  const reasons = new Map<string, string | null>([
+    ...allowedEntries(policy, known).map((entry) => [entry, null] as const),
+    ...all.flatMap(({ kind, name, message }) => (kind === ACCEPTED ? [[name, message] as const] : [])),
+  ]);
+  const notes: ReportedDoubt[] = [];
+  const hidden = new Map<string, Doubt[]>();
+  for (const note of doubts.filter((one) => !policy.settled?.includes(idOfDoubt(one)))) {
+    const entry = entriesFor(note).find((one) => reasons.has(one));
+    if (entry !== undefined) hidden.getOrInsert(entry, []).push(note);
+    else notes.push({ id: idOfDoubt(note), ...note, fails: policy.kinds?.[note.kind] ?? policy.isStrict });
   }
-  const hasTested = run.hasAssertions || result.properties.some(({ verdict }) => verdict !== "not-checked");
-  // Only `--no-properties` asks for no property. A filter may leave none by accident.
-  const isAsked = run.selected?.isEmpty && run.selected.filter === undefined;
-  if (isAsked || (hasTested && !run.limitReaders?.hasSteps)) return [];
-  const remedy = "Declare one, for example with m.invariant. To check only deadlocks, give --no-properties";
-  return [
-    { kind: "no-property", name: "all", message: "The check tested no property", remedy, location: null },
-  ];
-}
-
-function leftOutDoubt({ declared }: RunInfo, { name, why }: PropertyResult): Note {
+  const hiddenNotes = [...hidden].map(([by, accepted]) => hiddenBy(by, reasons.get(by)!, accepted));
+  const unmatchedNotes = [...reasons.keys()].filter((entry) => !known.has(entry));
   return {
-    kind: "not-checked",
-    name,
-    message: `${name} was not checked, because ${why}`,
-    remedy: `Remove that cause, or give --skip-property ${name} and cover the property in another check`,
-    location: placeOf(name, declared.properties),
+    ...(notes.length > 0 && { notes }),
+    ...(hiddenNotes.length > 0 && { hiddenNotes }),
+    ...(notes.length > 0 && unmatchedNotes.length > 0 && { unmatchedNotes }),
   };
 }
 
-/** Whether an action may stay disabled. A built-in fault may have nothing to change, as in a restart that loses no data. */
-function isExempt(
-  action: RunInfo["declared"]["actions"][number],
-  { bounds, whyNever }: SearchResult,
-): boolean {
-  if (action.isOptional || action.isBuiltIn) return true;
-  // The line `Faults` names the spec's own faults that are off.
-  const budgets = bounds.filter(({ kind }) => kind === "fault");
-  const off = budgets.filter(({ limit }) => limit === 0);
-  if (namesFaultThatIsOff(whyNever?.[action.name], bounds)) return true;
-  if (!action.fault || off.length === 0 || off.length < budgets.length) return false;
-  if (action.needsBudget) return true;
-  // Without the reasons, nothing shows which budgets were tried.
-  if (whyNever?.[action.name] === undefined) return false;
-  // Its guard is false, so the search has not seen its budget. A helper may spend one that no other action has tried.
-  const reasons = Object.values(whyNever);
-  return off.some(({ name }) => !reasons.some((why) => namesEmptyLimit(why, name)));
+function hiddenBy(by: string, reason: string | null, accepted: readonly Doubt[]): AcceptedDoubts {
+  const within = [...new Set(accepted.flatMap((note) => note.within ?? []))];
+  return { by, ...(reason !== null && { reason }), count: accepted.length, within };
 }
 
-/** `why` is the reason why an action is never enabled. */
-export function namesFaultThatIsOff(why: string | undefined, bounds: SearchResult["bounds"]): boolean {
-  return bounds.some(
-    ({ kind, name, limit }) => kind === "fault" && limit === 0 && namesEmptyLimit(why, name),
-  );
+/** Keeps the first doubt of each id, by location and then by message, so that the order of the workers has no effect. */
+export function distinctDoubts(notes: readonly Doubt[]): Doubt[] {
+  const keyOf = (note: Doubt): string => {
+    const { file = "", line = 0 } = note.location ?? {};
+    return [idOfDoubt(note), file, String(line).padStart(9), note.message].join("\0");
+  };
+  const sorted = notes.toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
+  return sorted.filter((note, at) => at === 0 || idOfDoubt(sorted[at - 1]) !== idOfDoubt(note));
 }
 
-function namesEmptyLimit(why: string | undefined, limit: string): boolean {
-  return why?.match(/[^\s(]+(?==0[,)])/g)?.includes(limit) === true;
+export function failingDoubts({ notes = [] }: DoubtFields = {}): ReportedDoubt[] {
+  return notes.filter(({ fails }) => fails);
 }
 
-export function neverEnabledOf({ declared, startAfter = [] }: RunInfo, result: SearchResult): Note[] {
-  const { coverage, specWarnings, whyNever } = result;
-  const isGiven = (name: string): boolean =>
-    startAfter.some((step) => step.startsWith(name) && /^($|[\s(])/.test(step.slice(name.length)));
-  const exempt = declared.actions.filter((action) => isGiven(action.name) || isExempt(action, result));
-  return Object.keys(coverage.actions)
-    .filter((name) => coverage.actions[name].enabled === 0 && !exempt.some((one) => one.name === name))
-    .map((name) => {
-      const location = placeOf(name, declared.actions);
-      const unsent = specWarnings.find((warning) => warning.kind === "unsent" && warning.name === name);
-      const why = whyNever?.[name] === undefined ? "" : `: ${whyNever[name]}`;
-      const message = unsent?.message ?? `Action ${name} is never enabled${why}`;
-      return { kind: "never-enabled", name, message, ...remedyFor(declared, "guard"), location };
-    });
+/** Formats a doubt with its location, its remedy and its id, on one line. */
+export function doubtText(note: Doubt): string {
+  const { message, remedy, location } = note;
+  const sentences = [message, ...(remedy === undefined ? [] : [remedy])].map(withFullStop).join(" ");
+  return `${location === null ? "" : `${location.file}:${location.line}: `}${sentences} [${idOfDoubt(note)}]`;
 }
 
-function vacuousOf({ declared, implementation }: RunInfo, { properties }: SearchResult): Note[] {
-  return properties
-    .filter(({ verdict }) => verdict === "vacuous")
-    .map(({ name, kind, why }) => {
-      const what = isTemporal(kind) ? "Temporal property" : kind === "step" ? "Step property" : "Invariant";
-      const message = `${what} ${name} is vacuous: ${why ?? "its premise is never true"}`;
-      const location = placeOf(name, declared.properties);
-      const ofLibrary = `If the driver cannot report what it needs, give --skip-property ${name}`;
-      const remedy = implementation === undefined ? remedyFor(declared, "premise") : { remedy: ofLibrary };
-      return { kind: "vacuous", name, message, ...remedy, location };
-    });
+function withFullStop(text: string): string {
+  return /[.?]$/.test(text) ? text : `${text}.`;
 }
 
-function remedyFor({ notation }: RunInfo["declared"], condition: string): Pick<Note, "remedy"> {
-  return notation === undefined
-    ? { remedy: `Repair its ${condition}, or raise the size, bound or fault that it needs` }
-    : {};
+/** Says how to accept the doubts that fail a command; null if there are none. */
+export function acceptingInWords(fields: DoubtFields | undefined): string | null {
+  const [first] = failingDoubts(fields);
+  if (first === undefined) return null;
+  if (/\.(?:tla|cfg)$/i.test(first.location?.file ?? ""))
+    return `To accept a doubt that is no mistake, give its id, ${JSON.stringify(first.id)}, to --allow-note.`;
+  return `To accept a doubt that is no mistake, write m.accept(${JSON.stringify(first.id)}, "the reason") in the spec, or give its id to --allow-note.`;
 }
 
-/** As in TLC, a TLA+ temporal formula is checked only on behaviours within the constraints. */
-function cutOffOf({ declared }: RunInfo, { bounds, properties }: SearchResult): Note[] {
-  const cutting = bounds.filter(({ name, hit }) => hit && !name.startsWith("VIEW ")).map(({ name }) => name);
-  if (cutting.length === 0) return [];
-  return properties
-    .filter(({ kind, verdict }) => kind === "temporal" && verdict === "holds")
-    .map(({ name }) => ({
-      kind: "configuration",
-      name,
-      message: `Temporal property ${name} holds for the fair behaviours that stay within the model's bounds (${cutting.join(", ")}); other behaviours may violate it`,
-      location: placeOf(name, declared.properties),
-    }));
+/** Names each accepted id. If one hides several doubts, it counts them, because one may be a new mistake. */
+function acceptedInWords({ hiddenNotes = [], unmatchedNotes = [] }: DoubtFields): string[] {
+  const accepted = hiddenNotes.map(({ by, reason, count, within }) => {
+    const places = within.length === 0 ? "" : `, in ${listed(within)}`;
+    const extent = count === 1 ? "" : ` (${plural(count, "doubt")}${places})`;
+    return `${by}${extent}${reason === undefined ? "" : `: ${reason}`}`;
+  });
+  if (unmatchedNotes.length === 0) return accepted;
+  const entries = listed(unmatchedNotes.map((entry) => JSON.stringify(entry)));
+  return [...accepted, `No doubt matches ${entries}; copy the id from the end of a doubt.`];
+}
+
+export interface DoubtLine {
+  readonly label: "Accepted" | "Warning" | "Doubt";
+  readonly text: string;
+}
+
+/** One missing annotation can cause dozens of type errors. */
+const SHORT_LIST_MAX = 8;
+
+/** Returns a paragraph for each doubt. A short list only counts those after the first few. */
+export function doubtsInWords(fields: DoubtFields = {}, isShort = false): DoubtLine[] {
+  const { notes = [] } = fields;
+  const linesOf = (label: DoubtLine["label"], own: readonly Doubt[]): DoubtLine[] => {
+    const texts = own.slice(0, isShort ? SHORT_LIST_MAX : Infinity).map(doubtText);
+    const omitted = own.length - texts.length;
+    if (omitted > 0) texts.push(`${plural(omitted, "more doubt")}; --format json lists all.`);
+    return texts.map((text) => ({ label, text }));
+  };
+  return [
+    ...acceptedInWords(fields).map((text): DoubtLine => ({ label: "Accepted", text })),
+    ...linesOf(
+      "Warning",
+      notes.filter(({ fails }) => !fails),
+    ),
+    ...linesOf("Doubt", failingDoubts(fields)),
+  ];
+}
+
+/** Like `doubtsInWords`, for a command whose verdict does not mention doubts. */
+export function doubtsWithFailure(fields: DoubtFields = {}): DoubtLine[] {
+  const accepting = acceptingInWords(fields);
+  if (accepting === null) return doubtsInWords(fields);
+  return [...doubtsInWords(fields), { label: "Doubt", text: `A doubt fails the command. ${accepting}` }];
 }

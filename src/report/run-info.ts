@@ -5,15 +5,15 @@ import type { Place } from "../engine/step/trace.ts";
 import type {
   AppliedFault,
   DeclaredCheck,
+  Doubt,
   FrontEndRemark,
-  Note,
   Obstacles,
   PropertyResult,
   SearchResult,
   Subformula,
 } from "../search/result.ts";
+import type { DoubtFields } from "./doubts.ts";
 import type { LibraryVariables, Notation } from "./notation.ts";
-import type { NoteFields } from "./notes.ts";
 import type { Shortcuts } from "./shortcuts.ts";
 import type { SizeTable } from "./sizes.ts";
 import type { TypeCheck } from "./type-check.ts";
@@ -241,11 +241,11 @@ export interface RunInfo {
   /** Absent if the type check is off, or the spec is not TypeScript. */
   readonly types?: TypeCheck;
   /** The suspicions about the spec; absent if there are none. Reports read `doubts` instead. */
-  readonly notes?: readonly Note[];
-  /** The notes of `m.noteIfUnused`. When the search has ended, those that apply move to `notes`. */
-  readonly notesIfUnused?: readonly Note[];
+  readonly notes?: readonly Doubt[];
+  /** The doubts of `m.noteIfUnused`. When the search has ended, those that apply move to `notes`. */
+  readonly notesIfUnused?: readonly Doubt[];
   /** All doubts of the check, once it is concluded. */
-  readonly doubts?: NoteFields;
+  readonly doubts?: DoubtFields;
   /** Set if the spec's code has an assertion that a search may evaluate. */
   readonly hasAssertions?: true;
   readonly deadlockChecked: boolean;

@@ -1,5 +1,5 @@
 /** The rows of a check that has searched several sizes of its model. Each row claims only what its own search has shown. */
-import type { Note } from "./notes.ts";
+import type { Doubt } from "./doubts.ts";
 
 /** One search of one size. */
 export interface SizeRow {
@@ -55,7 +55,7 @@ export interface SizeTable {
   /** The ids of the doubts of the reported row that another row has removed, such as an action that runs only there. */
   readonly settled: readonly string[];
   /** The open doubts of the other rows, and one for each class of properties that no row has checked. */
-  readonly doubts: readonly Note[];
+  readonly doubts: readonly Doubt[];
   /** If the main size may be out of reach: the code that rules out a faster method. */
   readonly obstacle?: string;
 }

@@ -2,7 +2,7 @@
 
 import { truncated } from "../base/text/layout.ts";
 import type { Place } from "../engine/step/trace.ts";
-import type { Note } from "./notes.ts";
+import type { Doubt } from "./doubts.ts";
 
 export const TYPES_MODES = ["error", "note", "off"] as const;
 
@@ -36,14 +36,14 @@ const MESSAGE_MAX = 240;
 const REMEDY = "If the code is right, write // @ts-expect-error above it";
 
 /** Returns a doubt for each mistake, and for the code that the compiler did not check. */
-export function typeDoubts(types: TypeCheck | undefined): Note[] {
+export function typeDoubts(types: TypeCheck | undefined): Doubt[] {
   if (types === undefined) return [];
   const isMismatch = ({ code }: TypeMistake): number => Number(MISMATCHES.has(code));
   const mistakes = types.mistakes.toSorted((a, b) => isMismatch(a) - isMismatch(b));
   return [...uncheckedIn(types), ...mistakes.map(doubtOfMistake)];
 }
 
-function doubtOfMistake({ message, location }: TypeMistake, at: number): Note {
+function doubtOfMistake({ message, location }: TypeMistake, at: number): Doubt {
   const name = `${location.file.split(/[/\\]/).at(-1)}:${location.line}`;
   return {
     kind: "types",
@@ -54,8 +54,8 @@ function doubtOfMistake({ message, location }: TypeMistake, at: number): Note {
   };
 }
 
-function uncheckedIn({ notChecked, unresolved, unparsed }: TypeCheck): Note[] {
-  const doubt = (name: string, message: string, remedy: string, location: Place | null = null): Note[] => [
+function uncheckedIn({ notChecked, unresolved, unparsed }: TypeCheck): Doubt[] {
+  const doubt = (name: string, message: string, remedy: string, location: Place | null = null): Doubt[] => [
     { kind: "types", name, message, remedy: `${remedy}, or give --types off`, location },
   ];
   if (notChecked !== null)

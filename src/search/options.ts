@@ -1,7 +1,7 @@
 /** The input of a search: the spec, the options, which can cross threads, and the hooks of the caller. */
 
 import type { Violation } from "../engine/step/trace.ts";
-import type { Observation } from "../spec/notes.ts";
+import type { Observation } from "../spec/doubts.ts";
 import type { PropertySelection } from "../spec/selection.ts";
 import type { CheckpointOptions } from "./checkpoint/options.ts";
 import type { WorkerTask } from "./methods/search-kind.ts";

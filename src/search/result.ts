@@ -5,11 +5,11 @@ import type { PathCounts } from "../engine/objections/paths.ts";
 import type { WholeReader } from "../engine/split/whole-reads.ts";
 import type { Place, Violation } from "../engine/step/trace.ts";
 import type { DeclaredCheck } from "../spec/checks.ts";
+import type { Doubt } from "../spec/doubts.ts";
 import type { AppliedFault } from "../spec/faults/applied.ts";
 import type { StandardFaultName } from "../spec/faults/index.ts";
 import type { PropertyKind } from "../spec/model/definitions.ts";
 import type { FrontEndRemark, Subformula } from "../spec/model/front-end.ts";
-import type { Note } from "../spec/notes.ts";
 import type { IgnoreOff, MessagesToKeep } from "../spec/state/ignoring.ts";
 import type { Census } from "./census/census-data.ts";
 import type { AddedBehaviour } from "./methods/relaxed.ts";
@@ -29,8 +29,8 @@ export type {
   AppliedFault,
   Census,
   DeclaredCheck,
+  Doubt,
   FrontEndRemark,
-  Note,
   PathCounts,
   Sample,
   StandardFaultName,

@@ -9,8 +9,8 @@ import { overdueIn, typeOf } from "../engine/parts/client-calls.ts";
 import type { Check } from "../engine/properties/check.ts";
 import { type Parts, Stepper, type Successor } from "../engine/step/stepper.ts";
 import { FinalSearch } from "../engine/stuck/final-search.ts";
+import { raiseDoubt } from "../spec/doubts.ts";
 import type { Monitor } from "../spec/linearizable/monitor.ts";
-import { note } from "../spec/notes.ts";
 import { isOnlyRead } from "../spec/source-facts.ts";
 import type { StateVariable } from "../spec/state/state-variable.ts";
 import { initialStates } from "./bfs/initial-states.ts";
@@ -32,7 +32,7 @@ function noteUnwritten(engine: Engine, check: Check): void {
       role === "history"
         ? ["records", "Call s.record() where its event happens"]
         : ["writes", "Write it where it should change, or replace it with a constant"];
-    note(
+    raiseDoubt(
       "unwritten",
       name,
       `Invariant ${check.name} reads ${name}, but no action ${verb} ${name}, so only its initial value was tested. ${remedy}`,
@@ -51,7 +51,7 @@ function variablesReadBy({ model, parts, checks }: Engine, { instances }: Check)
 function noteUnreturned(engine: Engine, { name, property }: Check): void {
   const types = engine.parts.clientCalls.unreturned(name);
   if (types.length === 0) return;
-  note(
+  raiseDoubt(
     "unreturned",
     name,
     `No operation of type ${types.join(" or ")} ever returns, so ${name} checks no result of that type. If such operations should return, call returns() where they end`,
@@ -72,7 +72,7 @@ function noteLeftOpen(engine: Engine, { name, property }: Check): void {
       supposing(() => openWithoutFaults(new Stepper(engine.values.declared), name, [...atEnd, ...atBound])) ??
       [];
   if (types.length === 0) return;
-  note(
+  raiseDoubt(
     "left-open",
     name,
     `An operation of type ${types.join(" or ")} stays open forever, although no fault has happened, so ${name} checks no result on that path. End the operation there with returns(), timesOut() or fails(), or declare the step that interrupts it as a fault`,
@@ -109,7 +109,7 @@ function openWithoutFaults(stepper: Stepper, property: string, types: readonly s
 export function noteNeverFinal(engine: Engine): void {
   for (const check of engine.checks.all) {
     if (check.kind !== "final" || isOnlyForCrashes(engine, check)) continue;
-    note(
+    raiseDoubt(
       "never-final",
       check.name,
       `Without faults, no reachable state passes the test ${check.name} of m.final(), so the protocol may never finish. Repair the protocol or the test, or raise the bounds`,
@@ -142,7 +142,7 @@ export function noteCuttingConstraints({ model, values, checks, findings }: Engi
   if (model.frontEnd !== null || hit.length === 0) return;
   const cutting = supposing(() => constraintsCuttingAll(new Stepper(values.declared))) ?? [];
   for (const { name, question } of hit.filter((check) => cutting.includes(check.name)))
-    note(
+    raiseDoubt(
       "constraint",
       name,
       `Every first step of the protocol leaves the constraints, so no behaviour was explored beyond that step. Loosen the constraint ${name}`,

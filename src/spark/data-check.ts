@@ -1,13 +1,13 @@
 /**
  * Tests that all processes and all commands of one search see the same data. A difference is refused, because they would
- * search different models. Data that cannot be compared gets a note. Runs on the main thread.
+ * search different models. Data that cannot be compared gets a doubt. Runs on the main thread.
  */
 import { readFileSync } from "node:fs";
 import { isHashOf, keyedHash } from "../check/load/keyed-hashes.ts";
 import { READING_MODULES } from "../check/load/metafile.ts";
 import { isTla } from "../check/options/tla-files.ts";
 import type { PresentSpec } from "../check/stored-searches/upgrade/evidence.ts";
-import type { Note } from "../spec/notes.ts";
+import type { Doubt } from "../spec/doubts.ts";
 import { codeOfFailure, type DataRead, hashOfData } from "./data-reads.ts";
 import { isReadByNode } from "./environment.ts";
 import type { Committed } from "./stored-search.ts";
@@ -24,7 +24,7 @@ export function inWords({ kind, name }: DataRead): string {
 export class DataCheck {
   readonly #reads = new Map<string, DataRead>();
   /** One note for each kind of data that cannot be compared. */
-  readonly notes: Note[];
+  readonly notes: Doubt[];
 
   constructor(spec: PresentSpec) {
     this.notes = unrecordedReads(spec);
@@ -62,8 +62,8 @@ export class DataCheck {
   }
 }
 
-/** Returns a note if the spec can get data in a way that data-reads.ts does not record. */
-function unrecordedReads({ about, code }: PresentSpec): Note[] {
+/** Returns a doubt if the spec can get data in a way that data-reads.ts does not record. */
+function unrecordedReads({ about, code }: PresentSpec): Doubt[] {
   if (about.readers.length === 0 || !OTHER_ACCESS.test(withoutRecordedImports(code))) return [];
   const message = `${about.readers.join(", ")} may read data that dscheck cannot compare. The verdict assumes that all executors find the same data as this machine, and that the data never changes during the search. To remove this assumption, use only readFileSync of node:fs, or import the data`;
   return [{ kind: KIND, name: "access", message, location: null }];
@@ -107,8 +107,8 @@ export function unrecordedData(
   return format === 1 && variable !== undefined ? `the executors' value of ${variable}` : null;
 }
 
-/** The note for a stored search with `unrecordedData`, of which only some levels were computed again. */
-export function partlyRepeated({ about }: Committed, data: string): Note {
+/** The doubt for a stored search with `unrecordedData`, of which only some levels were computed again. */
+export function partlyRepeated({ about }: Committed, data: string): Doubt {
   const message = `dscheck ${about.version} began this search, and did not record ${data}. The first levels and the last stored level agree with today's data, and the verdict assumes that the others do too. To remove this assumption, use a new --storage`;
   return { kind: KIND, name: "stored", message, location: null };
 }

@@ -1,5 +1,5 @@
-/** The data reads and the observations (src/spec/notes.ts) of a thread that runs the spec for a search on Spark. */
-import { listenToNotes, type Observation } from "../spec/notes.ts";
+/** The data reads and the observations (src/spec/doubts.ts) of a thread that runs the spec for a search on Spark. */
+import { listenToDoubts, type Observation } from "../spec/doubts.ts";
 import { type DataRead, dataReads, type FileCopies, watchFiles } from "./data-reads.ts";
 
 export interface ThreadObservations {
@@ -12,7 +12,7 @@ const observations: Observation[] = [];
 /** Call this before the spec loads. */
 export function beginSeeing(copies: FileCopies): void {
   watchFiles(copies);
-  listenToNotes((observation) => observations.push(observation));
+  listenToDoubts((observation) => observations.push(observation));
 }
 
 /**

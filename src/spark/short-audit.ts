@@ -2,7 +2,7 @@
  * The audit needs all evaluations in one process, but on a cluster each process sees only some. So a short search on this
  * machine audits the first states, before Spark starts.
  */
-import { namesFaultThatIsOff } from "../report/doubts.ts";
+import { namesFaultThatIsOff } from "../report/doubts-of-check.ts";
 import { objectionOfAttempt, resultOfAttempt, type SearchOutcome } from "../search/attempt/outcome.ts";
 import type { SearchHooks, SearchOptions, UnloadedSpec } from "../search/options.ts";
 import type { SearchResult, ShortAudit } from "../search/result.ts";

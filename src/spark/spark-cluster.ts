@@ -2,11 +2,11 @@
 import { randomUUID } from "node:crypto";
 import { EXIT, UserError, wrongOption } from "../base/errors.ts";
 import { FORMATS } from "../base/formats.ts";
+import type { ObservationLog } from "../check/doubts/observations.ts";
 import type { Locator } from "../check/load/source-map.ts";
-import type { Notebook } from "../check/notes/notebook.ts";
 import { withKeyedHashes } from "../check/stored-searches/checkpoints/same-spec.ts";
 import type { SparkRun } from "../search/result.ts";
-import type { Note } from "../spec/notes.ts";
+import type { Doubt } from "../spec/doubts.ts";
 import type { PartitionBlock } from "./blocks/exchange.ts";
 import type { AskCoordinator, ExpandedLevel, LevelStore } from "./cluster-search.ts";
 import type { Progressed } from "./counts.ts";
@@ -40,7 +40,7 @@ export interface LocalSearch {
   /** Returns what the coordinator has seen. */
   readonly seen: () => Promise<ThreadObservations>;
   /** Gets the observations of all processes, and of the stored search. */
-  readonly notebook: Notebook;
+  readonly observationLog: ObservationLog;
   readonly locator: Locator;
   readonly notify: Notify;
 }
@@ -117,13 +117,13 @@ export class SparkCluster implements LevelStore, StoredLevels {
 
   /** Throws a UserError unless the stored search is the same as this one. */
   async resume(committed: Committed): Promise<void> {
-    const { now, notebook } = this.#local;
+    const { now, observationLog } = this.#local;
     const obstacle = obstacleTo(committed, now);
     if (obstacle !== null) throw this.#refusal(obstacle);
     const changed = this.#data.addOthers(committed.reads ?? []);
     if (changed !== null)
       throw this.#refusal([`was written before ${inWords(changed)} changed`, "undo the change"]);
-    notebook.restore(committed.observations);
+    observationLog.restore(committed.observations);
     const unrecorded = unrecordedData(committed, now);
     const mayHaveOtherData = unrecorded !== null || this.#data.notes.length > 0;
     if (!mayHaveOtherData && committed.about.tool === now.about.tool) return;
@@ -183,17 +183,17 @@ export class SparkCluster implements LevelStore, StoredLevels {
     if (message !== null) throw new UserError(EXIT.system, message);
   }
 
-  #addNote(note: Note): void {
-    this.#local.notebook.add({ type: "note", note });
+  #addNote(note: Doubt): void {
+    this.#local.observationLog.add({ type: "note", note });
   }
 
-  /** Compares the data that the coordinator has read, and brings the notebook up to date. */
+  /** Compares the data that the coordinator has read, and brings the observations up to date. */
   async addOwnSeen(): Promise<void> {
     const { reads, observations } = await this.#local.seen();
     const changed = this.#data.addOwn(reads);
     if (changed !== null)
       throw this.#refusal([`has read two contents of ${inWords(changed)}`, "undo the change"]);
-    for (const observation of observations) this.#local.notebook.add(observation);
+    for (const observation of observations) this.#local.observationLog.add(observation);
     for (const note of this.#data.notes) this.#addNote(note);
   }
 
@@ -203,7 +203,7 @@ export class SparkCluster implements LevelStore, StoredLevels {
       throw wrongOption(
         `${inWords(other)} is not the same on all machines of the search; read it at the top of the spec's file, so that dscheck sends it to the executors`,
       );
-    for (const observation of observations) this.#local.notebook.add(observation);
+    for (const observation of observations) this.#local.observationLog.add(observation);
   }
 
   async committed(): Promise<Progressed | null> {
@@ -261,7 +261,7 @@ export class SparkCluster implements LevelStore, StoredLevels {
 
   async commit(progressed: Progressed): Promise<void> {
     await this.addOwnSeen();
-    const { now, notebook, locator } = this.#local;
+    const { now, observationLog, locator } = this.#local;
     const committed: Committed = {
       format: FORMATS.spark,
       schema: now.schema,
@@ -270,7 +270,7 @@ export class SparkCluster implements LevelStore, StoredLevels {
       about: withKeyedHashes(now.about),
       progressed,
       reads: this.#data.storedReads,
-      observations: notebook.stored(locator),
+      observations: observationLog.stored(locator),
     };
     await this.#ask({ do: "commit", committed });
   }

@@ -11,9 +11,9 @@ import { EXIT, UserError } from "../base/errors.ts";
 import { writeScratch } from "../base/files/scratch.ts";
 import { disposableDirectory } from "../base/os/temporary-directory.ts";
 import type { SearchOnce } from "../check/attempts/run-attempts.ts";
+import { ObservationLog } from "../check/doubts/observations.ts";
 import { locator } from "../check/load/source-map.ts";
 import { SpecThread } from "../check/load/spec-thread.ts";
-import { Notebook } from "../check/notes/notebook.ts";
 import { isTla } from "../check/options/tla-files.ts";
 import type { CheckRequest } from "../check/prepare/prepare.ts";
 import { searchedSpec } from "../check/stored-searches/checkpoints/same-spec.ts";
@@ -130,9 +130,9 @@ export async function searched(
   const files = filesOf(scratch.path, { parameters, options, bundle, layout, environment }, copies);
   const askCoordinator = ((name, ...given) => thread.call("ask", name, ...given)) as AskCoordinator;
   const now = { ...presentSpec(about, ask.bundle), schema: await askCoordinator("schema") };
-  const notebook = new Notebook(about.path);
+  const observationLog = new ObservationLog(about.path);
   const seen = () => thread.call("seenSoFar");
-  const local = { now, files, ask: askCoordinator, seen, notebook, locator: locator(bundle), notify };
+  const local = { now, files, ask: askCoordinator, seen, observationLog, locator: locator(bundle), notify };
   const onLevel = (progressed: Progressed): void =>
     onProgress?.({
       ...progressOf(progressed),
@@ -144,7 +144,7 @@ export async function searched(
   const { found, workers, spark } = await new StorageLock(driver, ownStorage.url, notify).during(() =>
     searchLocked(driver, ownStorage, local, onLevel),
   );
-  for (const observation of notebook.observations) onObserved?.(observation);
+  for (const observation of observationLog.observations) onObserved?.(observation);
   const spent = { seconds: seconds(), peakBytes: process.memoryUsage.rss() };
   const counted = { ...resultOnCluster(found, { ...options, workers }, spent), spark };
   const result = audited === null ? counted : withAudit(counted, audited);

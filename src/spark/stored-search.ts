@@ -9,7 +9,7 @@ import { withPresentPackage } from "../check/stored-searches/upgrade/revisions.t
 import { STATS } from "../engine/store/memory.ts";
 import type { StoredSearch } from "../search/checkpoint/checkpoint.ts";
 import { withNewFinals } from "../search/checkpoint/new-finals.ts";
-import type { Observation } from "../spec/notes.ts";
+import type { Observation } from "../spec/doubts.ts";
 import type { ExpandedLevel } from "./cluster-search.ts";
 import { type CountsSchema, type Progressed, sumOf } from "./counts.ts";
 import type { DataRead } from "./data-reads.ts";

@@ -3,8 +3,8 @@
  * it may have signed any vote, so it counts towards every quorum (docs/guides/RECIPES.md).
  */
 import { callSite } from "./call-site.ts";
+import type { Doubt } from "./doubts.ts";
 import { RuleError, SpecError } from "./errors.ts";
-import type { Note } from "./notes.ts";
 import { Scoped } from "./scoped.ts";
 import { hasWord } from "./source-facts.ts";
 import { type Id, IdSet } from "./values/ids.ts";
@@ -12,8 +12,8 @@ import { type Id, IdSet } from "./values/ids.ts";
 /** For each set of honest nodes that has a quorum test: whether some test counts faulty nodes. */
 const hasFaulty = new WeakMap<IdSet, boolean>();
 
-/** For each set of honest nodes: the note about a quorum that they cannot form alone. */
-const tooLarge = new WeakMap<IdSet, Note>();
+/** For each set of honest nodes: the doubt about a quorum that they cannot form alone. */
+const tooLarge = new WeakMap<IdSet, Doubt>();
 
 /** While this is set, a quorum has no vote of a faulty node. @internal */
 export const areTraitorsSilent = new Scoped(false);
@@ -58,8 +58,8 @@ export function byzantineQuorum<Node extends Id>(
   };
 }
 
-/** Returns the notes about quorums that need the vote of a faulty node. @internal */
-export function notesOfQuorums(idSets: readonly IdSet[]): Note[] {
+/** Returns the doubts about quorums that need the vote of a faulty node. @internal */
+export function doubtsOfQuorums(idSets: readonly IdSet[]): Doubt[] {
   return idSets.flatMap((set) => tooLarge.get(set) ?? []);
 }
 

@@ -11,7 +11,7 @@ import { didYouMean, isProbe } from "./did-you-mean.ts";
 import { AssumptionError, ParameterError, RuleError, SpecError } from "./errors.ts";
 import { asLimit, needsNumber, UNLIMITED } from "./faults/amounts.ts";
 import { isStandardFault } from "./faults/index.ts";
-import { notesOfAmounts } from "./faults/unlimited.ts";
+import { doubtsOfAmounts } from "./faults/unlimited.ts";
 import { declareWithLookahead, type LookaheadAnswers } from "./model/lookahead.ts";
 import { Model } from "./model/model.ts";
 import {
@@ -189,7 +189,7 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     for (const [name, parameter] of Object.entries(this.parameters))
       if (limits[name] === UNLIMITED && parameter.default !== UNLIMITED)
         if (parameter.type === "integer" && parameter.allowsAny) this.#expectUnlimited(name, sealed, limits);
-    sealed.notes.push(...notesOfAmounts(sealed, limits, this.location));
+    sealed.notes.push(...doubtsOfAmounts(sealed, limits, this.location));
     // A real library and a text parameter give strings that are not in the source.
     const hasTexts =
       sealed.driverHooks !== null || Object.values(this.parameters).some(({ type }) => type === "text");

@@ -4,7 +4,7 @@
  */
 import { type AnyNode, type Options, Parser } from "acorn";
 import { specScope } from "../base/spec-scope.ts";
-import { unwrapped } from "./notes.ts";
+import { unwrapped } from "./doubts.ts";
 
 /** A node of the syntax tree. The `type` of a TypeScript node begins with "TS". */
 export type SyntaxNode = AnyNode;

@@ -3,7 +3,7 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { readText } from "../../.vitepress/links.js";
-import { doubtError } from "../../src/check/notes/conclude.ts";
+import { doubtError } from "../../src/check/doubts/conclude.ts";
 import { REPORT_KINDS } from "../../src/report/formats/kinds.ts";
 import { STANDARD_FAULT_NAMES } from "../../src/spec/faults/index.ts";
 import { ROOT } from "../cli/binary.ts";
@@ -41,7 +41,7 @@ test("the manual lists every kind of doubt that note() or a search's result rais
     .map((file) => readText(ROOT, join("src", file)));
   const kinds = [
     ...captured(sources.join(""), /(?<![.\w])note\(\s*"([\w-]+)"/g),
-    ...captured(readText(ROOT, "src/report/doubts.ts"), /\bkind: "([\w-]+)"/g),
+    ...captured(readText(ROOT, "src/report/doubts-of-check.ts"), /\bkind: "([\w-]+)"/g),
   ];
   const listed = namesIn(DOUBTS);
   expect(kinds).toEqual(expect.arrayContaining(["mailbox", "vacuous"]));

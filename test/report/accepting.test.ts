@@ -1,9 +1,9 @@
 /** The advice on how to accept a doubt. */
 import { expect, test } from "vitest";
-import { acceptingInWords, type ReportedNote } from "../../src/report/notes.ts";
+import { acceptingInWords, type ReportedDoubt } from "../../src/report/doubts.ts";
 
 function adviceFor(file: string): string | null {
-  const note: ReportedNote = {
+  const note: ReportedDoubt = {
     id: "configuration:Small",
     kind: "configuration",
     name: "Small",

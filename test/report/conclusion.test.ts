@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { verdictLabel } from "../../src/changes/gate/gate-text.ts";
+import { doubtError } from "../../src/check/doubts/conclude.ts";
 import { exitCodeOf } from "../../src/check/errors/exit-code.ts";
-import { doubtError } from "../../src/check/notes/conclude.ts";
 import { replayText } from "../../src/cli/replay/replay-text.ts";
 import type { Violation } from "../../src/engine/step/trace.ts";
 import { scenarioOf } from "../../src/report/claim.ts";

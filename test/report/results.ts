@@ -2,10 +2,10 @@
 
 import type { CiRow } from "../../src/changes/gate/gate-text.ts";
 import type { ItfState, TraceStep, Violation } from "../../src/engine/step/trace.ts";
-import { doubtsOf } from "../../src/report/doubts.ts";
+import { doubtFields } from "../../src/report/doubts.ts";
+import { doubtsOf } from "../../src/report/doubts-of-check.ts";
 import { checkReport } from "../../src/report/formats/json.ts";
 import type { ReportInput } from "../../src/report/formats/report-input.ts";
-import { noteFields } from "../../src/report/notes.ts";
 import type { RunInfo } from "../../src/report/run-info.ts";
 import { paintFor } from "../../src/report/text/style.ts";
 import type { TextOptions } from "../../src/report/text/text.ts";
@@ -150,5 +150,5 @@ export const PLAIN: TextOptions = { paint: paintFor(false), width: 80, fullState
 
 /** Returns the run with the doubts of a result, as a concluded check has them. */
 export function withDoubts(info: RunInfo, found: SearchResult, isStrict = true): RunInfo {
-  return { ...info, doubts: noteFields(doubtsOf(info, found), { isStrict, allowed: [] }) };
+  return { ...info, doubts: doubtFields(doubtsOf(info, found), { isStrict, allowed: [] }) };
 }

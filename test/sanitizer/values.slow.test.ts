@@ -1,7 +1,7 @@
 /** Expressions on ids and collections that plain JavaScript would silently answer with false or undefined. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { searchWithNotes } from "../support/doubts.ts";
 import { type BundledSpec, bundledText } from "../support/engine.ts";
-import { searchWithNotes } from "../support/notes.ts";
 
 const LENGTH = "reads length of an Immutable.js List, which is always undefined; use size";
 const INDEX = "reads [0] of an Immutable.js List, which is always undefined; use get(...)";

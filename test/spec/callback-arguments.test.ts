@@ -3,13 +3,13 @@ import { List } from "immutable";
 import { beforeEach, describe, expect, test } from "vitest";
 import { refiningSpec } from "../../src/check/refinement/refining-spec.ts";
 import { byzantineQuorum, defineRefinement, defineSpec, type Model, type State } from "../../src/index.ts";
+import { takeObservations } from "../../src/spec/doubts.ts";
 import { takeSpecError } from "../../src/spec/errors.ts";
-import { takeObservations } from "../../src/spec/notes.ts";
 import { extraParameterOf } from "../../src/spec/signatures.ts";
 import type { StateView } from "../../src/spec/state/state.ts";
 import type { Id } from "../../src/spec/values/ids.ts";
+import { notesMade } from "../support/doubts.ts";
 import { explore, modelOf } from "../support/engine.ts";
-import { notesMade } from "../support/notes.ts";
 import { Reference } from "../support/reference.ts";
 
 beforeEach(() => {

@@ -1,6 +1,6 @@
 /** A seeded bug that changes nothing would tell a user that no property needs the rule that it breaks. */
 import { describe, expect, test } from "vitest";
-import { takeObservations } from "../../src/spec/notes.ts";
+import { takeObservations } from "../../src/spec/doubts.ts";
 import { firstFailure } from "../nightly/comparison.ts";
 import { CLIENTS, RAFT } from "../nightly/raft.ts";
 

@@ -1,7 +1,7 @@
 /** JSON texts that depend on how TLC represents a value. The expected texts are TLC's. */
 import { expect, test } from "vitest";
-import { idOfNote } from "../../src/report/notes.ts";
-import { takeObservations } from "../../src/spec/notes.ts";
+import { idOfDoubt } from "../../src/report/doubts.ts";
+import { takeObservations } from "../../src/spec/doubts.ts";
 import type { DataFiles } from "../../src/tla/library/native.ts";
 import { Program } from "../../src/tla/program.ts";
 import { LIVE } from "../../src/tla/run/run.ts";
@@ -45,7 +45,7 @@ Next == x' = ${next}
   const evaluate = program.evaluator(program.expression({ file: "e", text: expression }));
   for (let count = 0; count < warmUps; count++) evaluate([tupleOf([0])], null);
   const value = program.run.during(LIVE, () => evaluate([tupleOf([])], null));
-  const notes = takeObservations().flatMap((one) => (one.type === "note" ? idOfNote(one.note) : []));
+  const notes = takeObservations().flatMap((one) => (one.type === "note" ? idOfDoubt(one.note) : []));
   return [...output, ...(isString(value) ? [value.text] : []), ...notes];
 }
 

@@ -3,10 +3,10 @@
  * verdicts, counts, and the behaviours that only one version allows. (report/changes.ts compares two states.)
  */
 
-import type { GivenNotePolicy } from "../../check/options/options.ts";
+import type { GivenDoubtPolicy } from "../../check/options/options.ts";
 import { isOfProperty, type TraceStep } from "../../engine/step/trace.ts";
+import type { Doubt, DoubtFields } from "../../report/doubts.ts";
 import { type ReportedError, type ReportedStep, reportedStep } from "../../report/formats/json.ts";
-import type { Note, NoteFields } from "../../report/notes.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { BoundResult, PropertyVerdict, SearchResult, Verdict } from "../../search/result.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
@@ -49,9 +49,9 @@ export interface DiffInput {
   /** `gained`: behaviours that only the new version has. `lost`: behaviours that only the old version has. */
   readonly gained: DirectionInput;
   readonly lost: DirectionInput;
-  /** The notes of the new version. */
-  readonly notes: readonly Note[];
-  readonly notePolicy: GivenNotePolicy | undefined;
+  /** The doubts of the new version. */
+  readonly notes: readonly Doubt[];
+  readonly notePolicy: GivenDoubtPolicy | undefined;
   readonly seconds: number;
 }
 
@@ -100,7 +100,7 @@ interface ReportedDirection {
 }
 
 /** The JSON report of `dscheck diff`. */
-export interface DiffReport extends NoteFields {
+export interface DiffReport extends DoubtFields {
   /** The version of dscheck. */
   readonly dscheck: string;
   /** While this is 1, fields may be added, but never change. */

@@ -3,15 +3,15 @@
 import { EXIT, InternalError, UserError } from "../../base/errors.ts";
 import { interrupted } from "../../base/os/interrupt.ts";
 import { displayPath } from "../../base/os/paths.ts";
+import { DoubtLog } from "../../check/doubts/doubt-log.ts";
 import { exitCodeOf } from "../../check/errors/exit-code.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { preparingLimits } from "../../check/load/thread-limits.ts";
-import { NoteLog } from "../../check/notes/note-log.ts";
-import type { GivenNotePolicy, RawOptions } from "../../check/options/options.ts";
+import type { GivenDoubtPolicy, RawOptions } from "../../check/options/options.ts";
 import { type CommandHooks, runCheck } from "../../check/run/check.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { judgementOf } from "../../report/conclusion.ts";
-import type { Note } from "../../report/notes.ts";
+import type { Doubt } from "../../report/doubts.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { DeclarationTexts } from "./declared-texts.ts";
 import type { GivenParameters } from "./diff-worker.ts";
@@ -44,13 +44,13 @@ export function versionThread(
   {
     notePolicy,
     secondsMax = null,
-  }: { readonly notePolicy: GivenNotePolicy | undefined; readonly secondsMax?: number | null },
+  }: { readonly notePolicy: GivenDoubtPolicy | undefined; readonly secondsMax?: number | null },
   label = `the ${source.side} version (${source.name})`,
 ) {
-  const log = new NoteLog(notePolicy);
-  const onNote = (note: Note): void => log.add(renamed(note) as Note);
+  const log = new DoubtLog(notePolicy);
+  const onDoubt = (doubt: Doubt): void => log.add(renamed(doubt) as Doubt);
   const thread: Thread = new SpecThread(new URL("./diff-worker.js", import.meta.url), {
-    onNote,
+    onDoubt,
     limits: preparingLimits(secondsMax),
   });
   /** Calls a function of diff-worker.ts. */

@@ -1,8 +1,8 @@
 /** Concludes the checks of `dscheck ci`. A cached result has all doubts, whatever the configuration says about them. */
-import { concluded, policyFor } from "../../check/notes/conclude.ts";
-import type { GivenNotePolicy } from "../../check/options/options.ts";
+import { concluded, policyFor } from "../../check/doubts/conclude.ts";
+import type { GivenDoubtPolicy } from "../../check/options/options.ts";
 import { withTypes } from "../../check/types/beside-search.ts";
-import { acceptingInWords, failingNotes, noteText } from "../../report/notes.ts";
+import { acceptingInWords, doubtText, failingDoubts } from "../../report/doubts.ts";
 import { allowedGaps, FAILING_GAPS } from "./coverage/coverage.ts";
 import { closedGaps } from "./coverage/gaps.ts";
 import type { CiRow } from "./gate-text.ts";
@@ -11,7 +11,7 @@ import type { LookedUp } from "./run-check.ts";
 import { UNCOVERED } from "./uncovered.ts";
 
 /** Returns the check with the flags `--strict` and `--allow-note` added to its own fields. */
-export function withNoteFlags(check: CiCheck, flags: GivenNotePolicy | undefined): CiCheck {
+export function withDoubtFlags(check: CiCheck, flags: GivenDoubtPolicy | undefined): CiCheck {
   if (flags === undefined) return check;
   const allowNotes = [...new Set([...(check.allowNotes ?? []), ...flags.allowed])];
   return { ...check, allowNotes, ...(flags.isStrict !== undefined && { strict: flags.isStrict }) };
@@ -37,11 +37,11 @@ export function concludedRow(
   };
   const input = concluded(withTypes(row.input, types), policy);
   const { doubts } = input.run;
-  const texts = failingNotes(doubts).map((note) => {
+  const texts = failingDoubts(doubts).map((note) => {
     const remedy = advice.get(note.id);
-    return `doubt: ${noteText(remedy === undefined ? note : { ...note, remedy })}`;
+    return `doubt: ${doubtText(remedy === undefined ? note : { ...note, remedy })}`;
   });
-  const unadvised = failingNotes(doubts).filter(({ id }) => !advice.has(id));
+  const unadvised = failingDoubts(doubts).filter(({ id }) => !advice.has(id));
   const accepting = row.good ? acceptingInWords({ notes: unadvised }) : null;
   return {
     ...row,

@@ -8,7 +8,7 @@
  * not know the commands that print its results.
  */
 
-import type { Note } from "../../report/notes.ts";
+import type { Doubt } from "../../report/doubts.ts";
 import { FAILING_GAPS } from "./coverage/coverage.ts";
 import { mayClose, openGaps } from "./coverage/gaps.ts";
 import { BoundAdviser } from "./coverage/raised-bounds.ts";
@@ -125,7 +125,7 @@ class GateRun {
   }
 
   /** An uncovered property fails the first check after which that is certain. Until a check has run, its options count. */
-  #newUncovered({ file }: CiRow): Note[] {
+  #newUncovered({ file }: CiRow): Doubt[] {
     const rows = this.#checks.map(({ check }) => this.#results.get(check.index) ?? notRun(check, null));
     const doubts = uncoveredDoubts(rows.filter((row) => row.file === file));
     const added = doubts.filter(({ id }) => !this.#uncovered.has(`${file} ${id}`));

@@ -5,8 +5,8 @@ import { logLine } from "../../base/text/printable.ts";
 import { assumedInWords } from "../../report/assumptions.ts";
 import { type ConclusionKind, conclusionOf, judgementOf } from "../../report/conclusion.ts";
 import { storedInWords } from "../../report/counts.ts";
+import { doubtsInWords, type ReportedDoubt } from "../../report/doubts.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
-import { notesInWords, type ReportedNote } from "../../report/notes.ts";
 import { causesInWords } from "../../report/text/findings.ts";
 import { resizedInWords, toleratedInWords, walksInWords } from "../../report/text/simulation-text.ts";
 import { sizeRowText, sizesInWords } from "../../report/text/sizes-text.ts";
@@ -41,7 +41,7 @@ export interface CiRow
   readonly unusedAllowances: readonly string[];
   readonly isScenario?: true;
   /** The actions that this check never enables, and its vacuous properties, unless it allows them. */
-  readonly gaps?: readonly ReportedNote[];
+  readonly gaps?: readonly ReportedDoubt[];
   /** Sentences on the gaps that do not fail the check. */
   readonly caveats?: readonly string[];
   /** Set if the result is that of the check's `fallback`: a sentence with its values, and the reason. */
@@ -147,7 +147,7 @@ export function otherSizesInWords({ run, result }: ReportInput): string[] {
 function warningLines({ input, unusedAllowances, place, fellBack }: CiRow): string[] {
   if (input === null) return [];
   // `differences` has the doubts that fail the check.
-  const remarks = notesInWords(input.run.doubts, true).filter(({ label }) => label !== "Doubt");
+  const remarks = doubtsInWords(input.run.doubts, true).filter(({ label }) => label !== "Doubt");
   return said([
     ...(fellBack === undefined ? [] : [`warning: ${fellBack}`]),
     ...remarks.map(({ label, text }) => `${label.toLowerCase()}: ${text}`),

@@ -6,14 +6,14 @@ import { shellCommand } from "../../base/os/shell.ts";
 import { after } from "../../base/os/timers.ts";
 import { plural } from "../../base/text/layout.ts";
 import type { Resources } from "../../check/command-line/raw-options.ts";
+import { concluded } from "../../check/doubts/conclude.ts";
 import { keyedHashes } from "../../check/load/keyed-hashes.ts";
-import { concluded } from "../../check/notes/conclude.ts";
 import { allowingReduce } from "../../check/options/implied-reduce.ts";
 import { checkOptions } from "../../check/options/options.ts";
 import { checkLeniently } from "../../check/run/runner.ts";
 import { judgementOf } from "../../report/conclusion.ts";
+import { doubtText } from "../../report/doubts.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
-import { noteText } from "../../report/notes.ts";
 import { verdictInWords } from "../../report/text/verdict-text.ts";
 import { type TypeCheck, typeDoubts } from "../../report/type-check.ts";
 import type { Progress } from "../../search/result.ts";
@@ -198,7 +198,7 @@ function differencesOf(check: CiCheck, input: ReportInput): string[] {
   return differencesFrom(check, report, {
     outcome: (expected) => {
       const isWarned = judgementOf(result).isPass && expected === "holds-without-warnings";
-      const found = isWarned ? report.warnings.map(noteText).join(" ") : verdictInWords(run, result);
+      const found = isWarned ? report.warnings.map(doubtText).join(" ") : verdictInWords(run, result);
       return `expected ${expected}, got: ${found}`;
     },
     count: (name, found, expected) =>

@@ -4,9 +4,9 @@
  */
 
 import { groups } from "../../base/maps.ts";
+import { doubtFields, type ReportedDoubt } from "../../report/doubts.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { isTemporal } from "../../report/lasso.ts";
-import { noteFields, type ReportedNote } from "../../report/notes.ts";
 import { type DeclaredModel, isLeftOut } from "../../report/run-info.ts";
 import type { PropertyResult } from "../../search/result.ts";
 import { asLimit } from "../../spec/faults/amounts.ts";
@@ -37,7 +37,7 @@ export function uncoveredIn(rows: readonly CiRow[]): Uncovered[] {
 }
 
 /** `rows` are those of one spec. The `allowNotes` of any of them may accept a doubt, because their order can change. */
-export function uncoveredDoubts(rows: readonly CiRow[]): readonly ReportedNote[] {
+export function uncoveredDoubts(rows: readonly CiRow[]): readonly ReportedDoubt[] {
   const doubts = (uncoveredIn(rows).at(0)?.properties ?? []).map((name) => ({
     kind: UNCOVERED,
     name,
@@ -46,7 +46,7 @@ export function uncoveredDoubts(rows: readonly CiRow[]): readonly ReportedNote[]
     location: null,
   }));
   const allowed = rows.flatMap(({ allowNotes = [] }) => allowNotes);
-  return noteFields(doubts, { isStrict: true, allowed }).notes ?? [];
+  return doubtFields(doubts, { isStrict: true, allowed }).notes ?? [];
 }
 
 export function expectsNoFinding({ expect }: CiRow): boolean {

@@ -4,10 +4,10 @@ import { oneLine } from "../../base/errors.ts";
 import { removeCheckpoint } from "../../search/checkpoint/checkpoint-file.ts";
 import type { SearchHooks, SearchOptions } from "../../search/options.ts";
 import type { SearchResult } from "../../search/result.ts";
+import type { ObservationLog } from "../doubts/observations.ts";
 import type { Bundle } from "../load/bundle.ts";
 import { variablesRead } from "../load/content-hash.ts";
 import { keyedHashes } from "../load/keyed-hashes.ts";
-import type { Notebook } from "../notes/notebook.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import {
   type CheckpointAbout,
@@ -27,7 +27,7 @@ export interface CheckToSave {
   readonly path: string;
   readonly bundled: Bundle;
   readonly options: CheckedOptions;
-  readonly notebook: Notebook;
+  readonly observationLog: ObservationLog;
   /** Runs one search of the spec, without checkpoints and restarts. */
   readonly searchOnce: (options: SearchOptions) => Promise<SearchResult>;
 }
@@ -44,7 +44,7 @@ const UNSAVED = "unsaved";
 
 /** Decides whether the search resumes from the checkpoint or starts afresh. Throws a UserError if it may do neither. */
 export async function prepareCheckpointing(check: CheckToSave): Promise<Checkpointing> {
-  const { path, bundled, options, notebook } = check;
+  const { path, bundled, options, observationLog } = check;
   const checkpoint = options.search.checkpoint!;
   const { directory, isDisk } = checkpoint;
   const own = ownDirectory(directory);
@@ -76,7 +76,7 @@ export async function prepareCheckpointing(check: CheckToSave): Promise<Checkpoi
     const { checkpoint: _, ...search } = options.search;
     return { options: { ...ofToday, search }, hooks: {} };
   }
-  if (resumed !== null) notebook.restore(resumed.observations);
+  if (resumed !== null) observationLog.restore(resumed.observations);
   const inherited = resumed?.isInherited && { isInherited: resumed.isInherited };
   const hooks: SearchHooks = {
     aboutCheckpoint: {
@@ -89,11 +89,11 @@ export async function prepareCheckpointing(check: CheckToSave): Promise<Checkpoi
         return keyedHashes([...new Map([...(resumed?.variablesRead ?? []), ...variablesRead(bundled)])]);
       },
       get observations() {
-        return notebook.stored(bundled);
+        return observationLog.stored(bundled);
       },
     },
     onRestart(why) {
-      notebook.closeGap();
+      observationLog.closeGap();
       say(`the checkpoint in ${directory} ${why}; the search restarts with the same options`);
     },
     onCheckpointFailed: (why, isOver) =>

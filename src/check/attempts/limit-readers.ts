@@ -4,7 +4,7 @@ import { listed } from "../../base/text/layout.ts";
 import { judged } from "../../report/conclusion.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { PropertyResult, PropertyVerdict, SearchResult } from "../../search/result.ts";
-import { liftedTestIn, type Observation } from "../../spec/notes.ts";
+import { liftedTestIn, type Observation } from "../../spec/doubts.ts";
 
 /** These verdicts say that no state of some kind exists. The others have a trace, or claim nothing. */
 const OF_ABSENCE: readonly PropertyVerdict[] = ["holds", "vacuous", "unreached"];

@@ -10,9 +10,9 @@ import type { SearchHooks, SearchOptions } from "../../search/options.ts";
 import type { Plan } from "../../search/plan/plan.ts";
 import type { PropertyResult, SearchResult } from "../../search/result.ts";
 import { NeverLoaded, RefusedSpec, searchInThreads } from "../../search/search.ts";
+import { ObservationLog } from "../doubts/observations.ts";
 import { type ErrorData, thrownFrom } from "../errors/error-data.ts";
 import { neverLoaded, strayError } from "../load/stray-error.ts";
-import { Notebook } from "../notes/notebook.ts";
 import { UNLIMITED_ROUNDS } from "../options/implied-reduce.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { isTla } from "../options/tla-files.ts";
@@ -43,7 +43,7 @@ export interface ModelSearched extends FinishedSimulation {
   /** The plan of the last attempt, and its objection. */
   readonly plan: Plan;
   readonly objection: Objection | null;
-  readonly notebook: Notebook;
+  readonly observationLog: ObservationLog;
   readonly watched: SimulationHooks;
 }
 
@@ -55,8 +55,8 @@ export async function searchOrSimulate(
   watch: (hooks: SearchHooks) => SearchHooks,
 ): Promise<ModelSearched> {
   const { file, options } = spec;
-  const notebook = new Notebook(path);
-  const saving = await checkpointing(spec, path, notebook, hooks);
+  const observationLog = new ObservationLog(path);
+  const saving = await checkpointing(spec, path, observationLog, hooks);
   const watched = progress.hooksFor(file, options);
 
   /** The RunInfo is null if the first worker never loaded the spec. Locations refer to the bundle. */
@@ -70,10 +70,16 @@ export async function searchOrSimulate(
       unloadedSpec({ ...spec, options: given }),
       mayRestartToSplit(path, saving) ? { ...search, splitFrom: SPLIT_FROM } : search,
       // All attempts share one start time, so that they share the time limit.
-      { startedAt: performance.now(), ...ownHooks, ...saving.hooks, onObserved: notebook.add, onLoaded },
+      {
+        startedAt: performance.now(),
+        ...ownHooks,
+        ...saving.hooks,
+        onObserved: observationLog.add,
+        onLoaded,
+      },
       searchOnce,
     ).catch((error) => Promise.reject(refusal(file, error)));
-    loadedInfo &&= withObservedReaders(loadedInfo, notebook.observations);
+    loadedInfo &&= withObservedReaders(loadedInfo, observationLog.observations);
     const bounded = withoutLimitReaders(withBoundedCheck(last, loadedInfo, given), loadedInfo);
     const covered = withoutByzantineLiveness(bounded, loadedInfo);
     const found = withoutRefuted(covered, loadedInfo);
@@ -83,7 +89,7 @@ export async function searchOrSimulate(
   if (options.seed === null) {
     const search = { ...saving.options.search, plan };
     const last = await loadAndAttempt(saving.options, watch(advising(watched, options)), search);
-    return { ...last, repeating: options, tolerated: [], causes: null, notebook, watched };
+    return { ...last, repeating: options, tolerated: [], causes: null, observationLog, watched };
   }
   // Each search of a simulation keeps the messages that this plan keeps. Its result says so, and the walks then keep them too.
   const keeping: Search = (given, ownHooks, search) =>
@@ -93,7 +99,7 @@ export async function searchOrSimulate(
   const { found } = simulated;
   const hasTime = found.seconds < (options.search.secondsMax ?? Infinity);
   const objection = hasTime && found.violations.length === 0 ? objectionOfError(found) : null;
-  return { ...simulated, found: withRefusal(found), plan, objection, notebook, watched };
+  return { ...simulated, found: withRefusal(found), plan, objection, observationLog, watched };
 }
 
 /**
@@ -107,20 +113,20 @@ function mayRestartToSplit(path: string, { isInherited }: Checkpointing): boolea
 async function checkpointing(
   spec: SpecToCheck,
   path: string,
-  notebook: Notebook,
+  observationLog: ObservationLog,
   { signal }: SearchHooks,
 ): Promise<Checkpointing> {
   const { file, bundling, options } = spec;
   if (options.search.checkpoint === undefined) return { options, hooks: {} };
   const bundled = await bundling;
   const { prepareCheckpointing } = await import("./checkpointed-search.ts");
-  const hooks = { ...(signal && { signal }), onObserved: notebook.add };
+  const hooks = { ...(signal && { signal }), onObserved: observationLog.add };
   const searchOnce = (now: SearchOptions) =>
     searchInThreads(unloadedSpec(spec), now, hooks).then(
       (outcome) => judged(resultOfAttempt(outcome)),
       (error) => Promise.reject(refusal(file, error)),
     );
-  return prepareCheckpointing({ path, bundled, options, notebook, searchOnce });
+  return prepareCheckpointing({ path, bundled, options, observationLog, searchOnce });
 }
 
 /** A spec that breaks a rule may cause false findings, so they are not named. A driver that dies does not refute one. */

@@ -3,7 +3,7 @@
 import { wrongOption } from "../../base/errors.ts";
 import type { Features, FeatureUsage } from "../options/combinations/features.ts";
 import { FLAG_ROWS, OPTION_ROWS } from "../options/option-table.ts";
-import type { GivenNotePolicy } from "../options/options.ts";
+import type { GivenDoubtPolicy } from "../options/options.ts";
 import { type CheckedOptions, checkOptions, type RawOptions } from "../options/options.ts";
 import type { CommandArguments } from "./arguments.ts";
 
@@ -49,7 +49,7 @@ export function commandOptions(given: CommandArguments): CheckedOptions {
 }
 
 /** Reads only `--strict` and `--allow-note`, for a command whose other options are not those of a check. */
-export function notePolicyIn(given: CommandArguments): GivenNotePolicy | undefined {
+export function doubtPolicyIn(given: CommandArguments): GivenDoubtPolicy | undefined {
   const { strict, allowNotes } = rawOptions(given);
   return checkOptions({ strict, allowNotes }, "command").notePolicy;
 }

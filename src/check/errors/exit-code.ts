@@ -122,7 +122,7 @@ export function expectationOf(text: string): Expectation {
   };
 }
 
-/** Judges only the search. src/check/notes/conclude.ts adds the doubts. */
+/** Judges only the search. src/check/doubts/conclude.ts adds the doubts. */
 export function isMet({ outcome, name }: Expectation, { meets }: Judgement): boolean {
   if (outcome === "holds-without-warnings") return meets.includes("holds");
   return meets.includes(name === null ? outcome : `${outcome}:${name}`);

@@ -26,7 +26,7 @@ import { withModelOf } from "../stored-searches/upgrade/former-model.ts";
 import { withRewrittenLine, withSourcePlaces } from "./source-places.ts";
 
 export function describeRun(file: string, last: LastSearch, bundled: Bundle): RunInfo {
-  const { loadedInfo, options, found, repeating, notebook } = last;
+  const { loadedInfo, options, found, repeating, observationLog } = last;
   const info =
     loadedInfo === null
       ? unloadedRun(file, options)
@@ -42,7 +42,7 @@ export function describeRun(file: string, last: LastSearch, bundled: Bundle): Ru
     ),
     hasLimits,
   );
-  return { ...notebook.addedTo(info, found, bundled), ...remarks, command };
+  return { ...observationLog.addedTo(info, found, bundled), ...remarks, command };
 }
 
 /** Adds `--one-model` if the printed command would otherwise search other sizes. A failure of the main size ends it. */

@@ -6,7 +6,7 @@ import { useTemporaryRoot } from "../../base/os/temporary-directory.ts";
 import { specScope } from "../../base/spec-scope.ts";
 import { beginSpecThread } from "../../search/begin-spec-thread.ts";
 import type { JobPort } from "../../search/threads/protocol.ts";
-import { listenToNotes, type Note } from "../../spec/notes.ts";
+import { type Doubt, listenToDoubts } from "../../spec/doubts.ts";
 import { errorData } from "../errors/error-data.ts";
 import { fileBeingImported } from "./load-spec.ts";
 import { locator, sourcePlace } from "./source-map.ts";
@@ -22,7 +22,7 @@ export async function run(data: SpecThreadData, port: JobPort<FromThread>): Prom
   const functions = import(data.module) as Promise<Functions>;
   beginSpecThread(data.calls, 0);
   useTemporaryRoot(data.scratch);
-  if (data.sendsNotes) sendNotes((note) => port.post({ note }));
+  if (data.sendsDoubts) sendDoubts((note) => port.post({ note }));
   watchThread(port);
   for (let call = await port.receive(); call !== null; call = await port.receive()) {
     try {
@@ -67,14 +67,14 @@ function watchThread(port: JobPort<FromThread>): void {
   );
 }
 
-/** Passes each note to `send` at once, while the bundle and its source map still exist. note-log.ts receives it. */
-function sendNotes(send: (note: Note) => void): void {
-  listenToNotes((observation) => {
+/** Passes each doubt to `send` at once, while the bundle and its source map still exist. doubt-log.ts receives it. */
+function sendDoubts(send: (note: Doubt) => void): void {
+  listenToDoubts((observation) => {
     if (observation.type === "note") send(inSource(observation.note));
   });
 }
 
-function inSource(made: Note): Note {
+function inSource(made: Doubt): Doubt {
   const file = made.location?.file;
   const bundle = file !== undefined && existsSync(`${file}.map`) ? locator(file) : null;
   const location = sourcePlace(made.location, bundle ?? { locate: (at) => at });

@@ -10,18 +10,18 @@ import { removeDirectory, temporaryDirectory } from "../../base/os/temporary-dir
 import { after } from "../../base/os/timers.ts";
 import { CallReader, callMemory } from "../../search/spec-calls.ts";
 import { startJob, type ThreadJob } from "../../search/threads/pool.ts";
-import type { Note } from "../../spec/notes.ts";
+import type { Doubt } from "../../spec/doubts.ts";
 import { type ErrorData, thrownFrom } from "../errors/error-data.ts";
 import { LimitWatch, STUCK_MS, type ThreadLimits } from "./thread-limits.ts";
 
-export type OnNote = (note: Note) => void;
+export type OnDoubt = (note: Doubt) => void;
 
 export interface SpecThreadData {
   readonly module: string;
   /** The thread's directory for temporary files. The parent removes it, as the thread may be terminated at any time. */
   readonly scratch: string;
   readonly calls: SharedArrayBuffer;
-  readonly sendsNotes: boolean;
+  readonly sendsDoubts: boolean;
 }
 
 /** Instead of a call, null ends the job. */
@@ -33,7 +33,7 @@ export interface ThreadCall {
 export type ThreadAnswer = { readonly answer: unknown } | { readonly failed: ErrorData };
 
 /** `stray`: an error that a timer or a promise of the spec threw while no call was waiting. */
-export type FromThread = ThreadAnswer | { readonly stray: ErrorData } | { readonly note: Note };
+export type FromThread = ThreadAnswer | { readonly stray: ErrorData } | { readonly note: Doubt };
 
 type Given<Exported> = Exported extends (...given: infer List) => unknown ? List : never;
 type Answer<Exported> = Exported extends (...given: never) => infer Result ? Awaited<Result> : never;
@@ -42,8 +42,8 @@ type Answer<Exported> = Exported extends (...given: never) => infer Result ? Awa
 const POLL_MS = 250;
 
 export interface SpecThreadOptions {
-  /** Gets the notes of a call before its answer arrives. */
-  readonly onNote?: OnNote;
+  /** Gets the doubts of a call before its answer arrives. */
+  readonly onDoubt?: OnDoubt;
   /** At a limit, the calls reject with a LimitError. */
   readonly limits?: ThreadLimits;
 }
@@ -71,16 +71,16 @@ export class SpecThread<Module> implements AsyncDisposable {
   readonly #reader: CallReader;
 
   /** `module` is the URL of the compiled module in dist. */
-  constructor(module: URL, { onNote, limits = {} }: SpecThreadOptions = {}) {
+  constructor(module: URL, { onDoubt, limits = {} }: SpecThreadOptions = {}) {
     const calls = callMemory(1);
-    const sendsNotes = onNote !== undefined;
-    const data: SpecThreadData = { module: module.href, scratch: this.#scratch, calls, sendsNotes };
+    const sendsDoubts = onDoubt !== undefined;
+    const data: SpecThreadData = { module: module.href, scratch: this.#scratch, calls, sendsDoubts };
     this.#job = startJob<FromThread>(
       { program: new URL("./spec-thread-program.js", import.meta.url), data },
       {
         onMessage: (message) => {
           if ("stray" in message) this.#fail(thrownFrom(message.stray));
-          else if ("note" in message) onNote?.(message.note);
+          else if ("note" in message) onDoubt?.(message.note);
           else this.#answer(message);
         },
         onError: (error) => this.#fail(error),

@@ -2,9 +2,9 @@
 
 import { UserError } from "../../base/errors.ts";
 import { interrupted } from "../../base/os/interrupt.ts";
-import { doubtsOf, isAbsence } from "../../report/doubts.ts";
+import { type Doubt, distinctDoubts, idOfDoubt } from "../../report/doubts.ts";
+import { doubtsOf, isAbsence } from "../../report/doubts-of-check.ts";
 import type { CheckReport } from "../../report/formats/json.ts";
-import { distinctNotes, idOfNote, type Note } from "../../report/notes.ts";
 import { type CheckedOptions, checkOptions, type RawOptions, withSelection } from "../options/options.ts";
 import type { FinishedRun } from "../run/in-this-process.ts";
 import { checkLeniently } from "../run/runner.ts";
@@ -76,12 +76,12 @@ export class FaultSearches {
   }
 
   /** Returns the doubts of all searches. Code counts as untested only if no combination of faults has tested it. */
-  doubts(): Note[] {
+  doubts(): Doubt[] {
     const lists = [...this.#finished.values()].map(({ run, result }) => doubtsOf(run, result));
-    const isInAll = (note: Note): boolean =>
+    const isInAll = (doubt: Doubt): boolean =>
       this.unsearched === null &&
-      lists.every((list) => list.some((other) => idOfNote(other) === idOfNote(note)));
-    return distinctNotes(lists.flat().filter((note) => !isAbsence(note) || isInAll(note)));
+      lists.every((list) => list.some((other) => idOfDoubt(other) === idOfDoubt(doubt)));
+    return distinctDoubts(lists.flat().filter((doubt) => !isAbsence(doubt) || isInAll(doubt)));
   }
 
   #showProgress(text: string): void {

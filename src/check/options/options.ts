@@ -34,7 +34,7 @@ const SEED_MAX = 2 ** 31 - 1;
 const WORKERS_MAX = Math.ceil(ADDRESS_BYTES_MAX / 2 ** 32);
 
 /** The options `strict` and `allowNotes`. */
-export interface GivenNotePolicy {
+export interface GivenDoubtPolicy {
   readonly isStrict?: boolean;
   readonly allowed: readonly string[];
 }
@@ -56,7 +56,7 @@ export interface CheckedOptions {
   /** Null if the option is not given; types/type-request.ts then chooses the mode. */
   readonly types: TypesMode | null;
   /** Absent unless `strict` or `allowNotes` is given. */
-  readonly notePolicy?: GivenNotePolicy;
+  readonly notePolicy?: GivenDoubtPolicy;
   /** The seed of a simulation; null for a complete search. */
   readonly seed: number | null;
   /** For a simulation: whether walks vary the parameters, and the searches to repeat. */
@@ -139,7 +139,7 @@ export function checkOptions(raw: RawOptions, caller: Caller): CheckedOptions {
     fullStates: reader.flag("fullStates", false),
     expect,
     types: reader.choice("types", TYPES_MODES),
-    ...readNotePolicy(reader),
+    ...readDoubtPolicy(reader),
     seed: main.seed,
     ...readSimulation(reader),
     ...(reader.flag("requireProgress", false) && { requiresProgress: true }),
@@ -187,7 +187,7 @@ function readSimulation(reader: OptionReader): Pick<CheckedOptions, "varies" | "
   return { ...varying, repeat };
 }
 
-function readNotePolicy(reader: OptionReader): Pick<CheckedOptions, "notePolicy"> {
+function readDoubtPolicy(reader: OptionReader): Pick<CheckedOptions, "notePolicy"> {
   const isStrict = reader.raw.strict === undefined ? undefined : reader.flag("strict", true);
   const allowed = reader.names("allowNotes") ?? [];
   if (isStrict === undefined && allowed.length === 0) return {};

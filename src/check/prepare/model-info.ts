@@ -6,7 +6,7 @@
 import { packageVersion } from "../../base/os/version.ts";
 import { capital } from "../../base/text/layout.ts";
 import { type DeclaredModel, dependencyText, type RunInfo } from "../../report/run-info.ts";
-import { assumedOfQuorums, notesOfQuorums } from "../../spec/byzantine.ts";
+import { assumedOfQuorums, doubtsOfQuorums } from "../../spec/byzantine.ts";
 import { ANY, asAmount } from "../../spec/faults/amounts.ts";
 import { kindOf, mayEndOutage } from "../../spec/faults/kinds.ts";
 import { lacksIgnore } from "../../spec/model/declare-actions.ts";
@@ -37,7 +37,7 @@ export function runInfo(
   const unlimitedFaults = model.unlimitedBudgets.filter(({ fault }) => fault).map(({ name }) => name);
   const roundsBudget = unlimitedRoundsOf(model);
   const ofQuorums = assumedOfQuorums(model.idSets, temporalNames(model, options), search.deadlock);
-  const notes = [...model.notes, ...(search.deadlock ? notesOfQuorums(model.idSets) : [])];
+  const notes = [...model.notes, ...(search.deadlock ? doubtsOfQuorums(model.idSets) : [])];
   const assumed = [
     ...(roundsBudget !== null && search.plan.method === "reduce" ? [LARGE_ROUNDS] : []),
     ...model.assumed,

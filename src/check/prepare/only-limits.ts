@@ -9,9 +9,9 @@ import { readPrinted } from "../../sanitizer/printed.ts";
 import type { ParameterAssignment } from "../../search/bounds/declare.ts";
 import { limitsOnRounds } from "../../search/bounds/roles.ts";
 import type { Spec } from "../../spec/define-spec.ts";
+import type { Doubt } from "../../spec/doubts.ts";
 import { needsNumber } from "../../spec/faults/amounts.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
-import type { Note } from "../../spec/notes.ts";
 import { unlimitedIntegers } from "../../spec/unlimited/parameters.ts";
 import type { BundleFile } from "../load/bundle.ts";
 import { codeOf } from "../load/spec-code.ts";
@@ -34,7 +34,7 @@ export function otherUsesIn(bundle: BundleFile, spec: Spec, values: ParameterAss
   });
 }
 
-/** Adds the affected ones of the selected `properties` to the description of a run, and a note for each parameter. A deliberate use gets only the note. */
+/** Adds the affected ones of the selected `properties` to the description of a run, and a doubt for each parameter. A deliberate use gets only the doubt. */
 export function withOtherUses(
   run: RunInfo,
   uses: readonly ParameterUse[],
@@ -61,7 +61,7 @@ function affects({ changesModel, propertyLines }: OtherUse, { kind, location }: 
   return propertyLines.some((line) => location === null || location.line === line);
 }
 
-function noteOn({ parameter, position, isDeliberate }: ParameterUse, file: string): Note {
+function noteOn({ parameter, position, isDeliberate }: ParameterUse, file: string): Doubt {
   const problem = isDeliberate
     ? `The spec tests whether ${parameter} is Infinity, so the verdict for "any" may differ from that for a number. Also`
     : `The spec uses ${parameter} for more than a limit, but gets Infinity for "any". Pass it only to m.bound or m.budget, or`;

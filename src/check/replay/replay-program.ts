@@ -4,9 +4,9 @@ import { readFileSync } from "node:fs";
 import { orElse, wrongOption } from "../../base/errors.ts";
 import { callSite } from "../../spec/call-site.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
+import { policyFor, withDoubts } from "../doubts/conclude.ts";
+import { DoubtLog } from "../doubts/doubt-log.ts";
 import { SpecThread } from "../load/spec-thread.ts";
-import { policyFor, withNotes } from "../notes/conclude.ts";
-import { NoteLog } from "../notes/note-log.ts";
 import { inheritedIn, refuseContainer, withInherited } from "../options/inherited.ts";
 import { checkOptions } from "../options/options.ts";
 import { FILE_FIELDS } from "../options/tla-files.ts";
@@ -38,13 +38,13 @@ export async function replayFor(spec: string | URL, options: ReplayOptions, call
   const { initial, steps, expect, nodes, set, faults, ...others } = withInherited(options, OPTIONS);
   const inherited = inheritedIn({ set, faults });
   const { files, notePolicy } = checkOptions(others, "program");
-  const log = new NoteLog(notePolicy);
+  const log = new DoubtLog(notePolicy);
   const { scenario, claim } = scenarioIn({ initial, steps, expect }, (message, _field, step) =>
     wrongOption(step === undefined ? message : `steps[${step}]: ${message}`),
   );
   const thread = new SpecThread<typeof import("./run-replay.ts")>(
     new URL("./run-replay.js", import.meta.url),
-    { onNote: log.add },
+    { onDoubt: log.add },
   );
   const writtenBy = releaseOfCaller(call);
   const request = {
@@ -61,7 +61,7 @@ export async function replayFor(spec: string | URL, options: ReplayOptions, call
   const { report } = await thread.callOnce("runReplay", request, { nodes, set, faults }, "program");
   // `overridden` lists overridden parameters of a scenario file. `replay()` has no such file.
   return {
-    ...withNotes(report, log.notes, policyFor(report.file, notePolicy)),
+    ...withDoubts(report, log.notes, policyFor(report.file, notePolicy)),
     overridden: [],
     failed: report.trace.at(-1)?.failed ?? [],
   };

@@ -34,12 +34,12 @@ import { type ParameterValue, readParameter } from "../../spec/parameters.ts";
 import { inlineSourceMap } from "../debug/inline-map.ts";
 import { RealCalls } from "../debug/real-calls.ts";
 import { stackInSource } from "../debug/source-stack.ts";
+import { noteDeclarations } from "../doubts/declared-doubts.ts";
 import { exitCodeOfError } from "../errors/exit-code.ts";
 import { placeInSpec } from "../load/bundle.ts";
 import { type LoadedFile, loadSpec } from "../load/load-spec.ts";
 import { declaredInSource, sourcePlace, stepsInSource, subformulaInSource } from "../load/source-map.ts";
 import { specPath } from "../load/spec-path.ts";
-import { noteDeclarations } from "../notes/declared-notes.ts";
 import type { InheritedName } from "../options/inherited.ts";
 import { optionWords, parameterWords } from "../options/option-words.ts";
 import { type Caller, type CheckedOptions, checkOptions, type RawOptions } from "../options/options.ts";
@@ -137,7 +137,7 @@ export async function runReplay(
     takeSteps(stepper, { ...followed, scenario: { ...followed.scenario, steps } }, calls.add);
   const replayed = isInspected ? muted(take) : take();
   const applied = { ...options, files, given: { ...options.given, ...files } };
-  // Omit `startAfter`, because its note in a trace is about a search.
+  // Omit `startAfter`, because its doubt in a trace is about a search.
   const { startAfter: _, ...info } = runInfo(loaded, model, parameters, applied);
   const declared = declaredInSource(info.declared, loaded.bundle);
   const run = { ...info, declared, command: commandFor(followed, options) };

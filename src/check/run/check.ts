@@ -6,8 +6,8 @@
 import { orElse } from "../../base/errors.ts";
 import type { CheckpointOptions } from "../../search/checkpoint/options.ts";
 import { hasRoomForReuse } from "../../search/threads/pool.ts";
+import { concluded, policyFor } from "../doubts/conclude.ts";
 import { specPath } from "../load/spec-path.ts";
-import { concluded, policyFor } from "../notes/conclude.ts";
 import type { CheckOptions } from "../options/check-options.ts";
 import { type Caller, type CheckedOptions, checkOptions, type RawOptions } from "../options/options.ts";
 import { RunningTypeCheck } from "../types/beside-search.ts";

@@ -3,8 +3,8 @@
 import { EXIT, writeInternalError, wrongOption } from "../../base/errors.ts";
 import { logLine } from "../../base/text/printable.ts";
 import { conclusionOf } from "../../report/conclusion.ts";
+import { doubtText, failingDoubts } from "../../report/doubts.ts";
 import { textOfRun } from "../../report/formats/kinds.ts";
-import { failingNotes, noteText } from "../../report/notes.ts";
 import { withDebugCommand } from "../debug/saved-failures.ts";
 import type { CheckOptions } from "../options/check-options.ts";
 import type { FinishedRun } from "./in-this-process.ts";
@@ -29,7 +29,7 @@ export async function requirePass(finished: FinishedRun, call: Error): Promise<v
 function whyNoPass({ run, result, report }: FinishedRun): string {
   const { kind, verdict } = conclusionOf(run, result);
   if (report.violations.length > 0) return report.violations[0].title;
-  if (kind === "in-doubt") return noteText(failingNotes(run.doubts)[0]);
+  if (kind === "in-doubt") return doubtText(failingDoubts(run.doubts)[0]);
   if (report.error !== null) return report.error.message;
   if (kind === "nothing-found" || kind === "nothing-new")
     return `A simulation cannot show that ${run.file} holds`;

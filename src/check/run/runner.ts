@@ -1,7 +1,7 @@
 /** Chooses where checks run: in child processes, or all in this process. */
 
+import { concluded } from "../doubts/conclude.ts";
 import { errorData, thrownFrom } from "../errors/error-data.ts";
-import { concluded } from "../notes/conclude.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import type { CheckHooks, FinishedRun } from "./in-this-process.ts";
 import { CheckProcess } from "./process.ts";

@@ -13,7 +13,7 @@ import { judgementOf } from "../../report/conclusion.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { oneOfEachGroup, type Shortcuts } from "../../report/shortcuts.ts";
 import type { SearchResult } from "../../search/result.ts";
-import type { Note, Observation } from "../../spec/notes.ts";
+import type { Doubt, Observation } from "../../spec/doubts.ts";
 import { type HiddenRead, hiddenReadsIn } from "../../spec/shortcuts/hidden-fields.ts";
 import { switchNameOf } from "../../spec/shortcuts/switch.ts";
 import type { Bundle } from "../load/bundle.ts";
@@ -36,7 +36,7 @@ interface Check {
 const NO_TESTS: TestResult = { tests: [], jointTests: [], untested: [], hidden: [] };
 
 interface ObservedSearch extends FinishedSearch {
-  readonly notebook: { readonly observations: readonly Observation[] };
+  readonly observationLog: { readonly observations: readonly Observation[] };
 }
 
 export interface TestedSearch<Last> {
@@ -135,11 +135,15 @@ function objectionTo(shortcuts: readonly SwitchedOffShortcut[]): Objection {
  * Returns one read for each shortcut that is on, although a property can observe it. After a failure, only the failed
  * property counts: it may have failed because the shortcut gives a value another form.
  */
-function readsOfShortcuts({ notebook, found }: ObservedSearch, run: RunInfo, isPass: boolean): HiddenRead[] {
+function readsOfShortcuts(
+  { observationLog, found }: ObservedSearch,
+  run: RunInfo,
+  isPass: boolean,
+): HiddenRead[] {
   const { shortcutsOn = [] } = run;
   const matters = (name: string): boolean =>
     isPass || found.violations.some(({ property }) => property === name);
-  const reads = hiddenReadsIn(notebook.observations).filter(
+  const reads = hiddenReadsIn(observationLog.observations).filter(
     ({ shortcut, property }) => shortcutsOn.includes(shortcut) && matters(property),
   );
   return firstByKey(reads, ({ shortcut }) => shortcut);
@@ -174,7 +178,7 @@ function withShortcuts(
   const notes = missed
     .filter(({ readBy }) => readBy === undefined)
     .map(
-      ({ shortcut, hides, command }): Note => ({
+      ({ shortcut, hides, command }): Doubt => ({
         kind: "shortcut",
         name: switchNameOf(shortcut),
         message: `this search found nothing, but a small model has ${hides}; run ${command} to see it`,

@@ -2,7 +2,7 @@
 
 import { firstByKey } from "../../base/maps.ts";
 import { judgementOf } from "../../report/conclusion.ts";
-import { ACCEPTED, idOfNote, type Note } from "../../report/notes.ts";
+import { ACCEPTED, type Doubt, idOfDoubt } from "../../report/doubts.ts";
 import type { SizeRow, SizeTable } from "../../report/sizes.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { doubtsOfRow, hasGoalThatNoRowReaches, isSettled } from "./evidence.ts";
@@ -48,20 +48,20 @@ export function sizesOf(rows: readonly EndedRow[], deciding: SearchedRow, asked:
   const own = Object.groupBy(doubtsOfRow(deciding), (doubt) =>
     isSettled(doubt, deciding, searched) ? "settled" : "open",
   );
-  const open = (own.open ?? []).map(idOfNote);
+  const open = (own.open ?? []).map(idOfDoubt);
   const ofOthers = searched.filter(isEntry).flatMap((row) =>
     doubtsOfRow(row)
-      .filter((doubt) => !open.includes(idOfNote(doubt)) && !isSettled(doubt, row, searched))
+      .filter((doubt) => !open.includes(idOfDoubt(doubt)) && !isSettled(doubt, row, searched))
       .map((doubt) => withSize(doubt, labelOf(row, asked))),
   );
   return {
     rows: listed,
-    settled: (own.settled ?? []).map(idOfNote),
-    doubts: firstByKey([...ofOthers, ...doubtsOfOmitted(rows)], idOfNote),
+    settled: (own.settled ?? []).map(idOfDoubt),
+    doubts: firstByKey([...ofOthers, ...doubtsOfOmitted(rows)], idOfDoubt),
   };
 }
 
-function withSize(doubt: Note, label: string): Note {
+function withSize(doubt: Doubt, label: string): Doubt {
   if (doubt.kind === ACCEPTED) return doubt;
   return { ...doubt, message: `With ${label}: ${doubt.message}` };
 }

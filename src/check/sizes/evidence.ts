@@ -1,7 +1,7 @@
 /** Decides which doubts and goals of one row another row settles. It does so only by what it has checked, in the same protocol. */
 
-import { closes, doubtsOf, isAbsence, MAY_BE_STUCK } from "../../report/doubts.ts";
-import { failingNotes, idOfNote, type Note, noteFields } from "../../report/notes.ts";
+import { type Doubt, doubtFields, failingDoubts, idOfDoubt } from "../../report/doubts.ts";
+import { closes, doubtsOf, isAbsence, MAY_BE_STUCK } from "../../report/doubts-of-check.ts";
 import type { GivenParameter } from "../options/option-table.ts";
 import { coversDeadlocks } from "./omitted.ts";
 import {
@@ -20,7 +20,7 @@ import { ordinaryOptions } from "./smaller.ts";
 const WORK_MAX = 20;
 
 /** Another row may reach a goal that this one has missed, so the row counts as a pass. */
-export function doubtsOfRow({ run, result }: SearchedRow): Note[] {
+export function doubtsOfRow({ run, result }: SearchedRow): Doubt[] {
   const properties = result.properties.filter(({ verdict }) => verdict !== "unreached");
   return doubtsOf(run, result.verdict === "unreached" ? { ...result, verdict: "holds", properties } : result);
 }
@@ -41,13 +41,13 @@ export function hasGoalThatNoRowReaches(row: SearchedRow, rows: readonly Searche
 }
 
 /** One size need not be large enough for every action and property. */
-export function isSettled(doubt: Note, row: SearchedRow, rows: readonly SearchedRow[]): boolean {
-  if (idOfNote(doubt) === idOfNote(MAY_BE_STUCK)) return coversDeadlocks(rows);
+export function isSettled(doubt: Doubt, row: SearchedRow, rows: readonly SearchedRow[]): boolean {
+  if (idOfDoubt(doubt) === idOfDoubt(MAY_BE_STUCK)) return coversDeadlocks(rows);
   return witnessesFor(row, rows).some((other) => settles(other, doubt, row));
 }
 
-function settles(other: SearchedRow, doubt: Note, row: SearchedRow): boolean {
-  const lacksIt = (): boolean => !doubtsOfRow(other).some((one) => idOfNote(one) === idOfNote(doubt));
+function settles(other: SearchedRow, doubt: Doubt, row: SearchedRow): boolean {
+  const lacksIt = (): boolean => !doubtsOfRow(other).some((one) => idOfDoubt(one) === idOfDoubt(doubt));
   if (doubt.kind === "unused" || doubt.kind === "unwritten")
     return isRequired(other) && checksAsMuch(other, row, () => true) && lacksIt();
   if (doubt.kind === "never-final") return isRequired(other) && other.run.deadlockChecked && lacksIt();
@@ -86,7 +86,7 @@ export async function searchForEvidence(
   ended: readonly EndedRow[],
 ): Promise<EndedRow[]> {
   const rows = ended.filter(isSearched);
-  const doubts = failingNotes(noteFields(doubtsOfRow(main), { isStrict: true, allowed: [] })).filter(
+  const doubts = failingDoubts(doubtFields(doubtsOfRow(main), { isStrict: true, allowed: [] })).filter(
     isAbsence,
   );
   const added: EndedRow[] = [];

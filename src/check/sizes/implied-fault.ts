@@ -1,8 +1,8 @@
 /** Searches the main size with a fault that the spec implies. A correct protocol may then stop, so the row checks only safety. */
 
 import { EXIT } from "../../base/errors.ts";
-import { doubtsOf, isAbsence } from "../../report/doubts.ts";
-import { ACCEPTED, failingNotes, idOfNote, noteFields } from "../../report/notes.ts";
+import { ACCEPTED, doubtFields, failingDoubts, idOfDoubt } from "../../report/doubts.ts";
+import { doubtsOf, isAbsence } from "../../report/doubts-of-check.ts";
 import { ANY } from "../../spec/faults/amounts.ts";
 import { errorData } from "../errors/error-data.ts";
 import { countOf, type EndedRow, hasFailed, hasFinding, holds, isSearched, type SearchedRow } from "./row.ts";
@@ -51,10 +51,10 @@ export function nullIfOfSpec(error: unknown): null {
 /** A doubt that only a size of dscheck's choice raises must neither fail the check nor pass as "holds". */
 function unlessInDoubt(row: EndedRow, main: SearchedRow): EndedRow {
   if (!isSearched(row) || !holds(row)) return row;
-  const known = doubtsOf(main.run, main.result).map(idOfNote);
+  const known = doubtsOf(main.run, main.result).map(idOfDoubt);
   const notes = doubtsOf(row.run, row.result).filter(
-    (one) => one.kind === ACCEPTED || !(isAbsence(one) || known.includes(idOfNote(one))),
+    (one) => one.kind === ACCEPTED || !(isAbsence(one) || known.includes(idOfDoubt(one))),
   );
-  const isInDoubt = failingNotes(noteFields(notes, { isStrict: true, allowed: [] })).length > 0;
+  const isInDoubt = failingDoubts(doubtFields(notes, { isStrict: true, allowed: [] })).length > 0;
   return isInDoubt ? { ...row, claimsNothing: true } : row;
 }

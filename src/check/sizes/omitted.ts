@@ -4,8 +4,8 @@
  */
 
 import { isDeepStrictEqual } from "node:util";
-import { doubtsOf } from "../../report/doubts.ts";
-import { failingNotes, type Note, noteFields } from "../../report/notes.ts";
+import { type Doubt, doubtFields, failingDoubts } from "../../report/doubts.ts";
+import { doubtsOf } from "../../report/doubts-of-check.ts";
 import { placeOf } from "../../report/run-info.ts";
 import { valuesInWords } from "./listed-row.ts";
 import {
@@ -105,7 +105,7 @@ function covers(other: SearchedRow, row: SearchedRow): boolean {
 }
 
 /** Returns a doubt for each class that some passing row owes, and that no row has checked. */
-export function doubtsOfOmitted(rows: readonly EndedRow[]): Note[] {
+export function doubtsOfOmitted(rows: readonly EndedRow[]): Doubt[] {
   return rows
     .filter(isSearched)
     .filter(isRequired)
@@ -134,7 +134,7 @@ const UNCOVERED =
   "and the ordinary search has decided that in no smaller size with its faults in which every action runs";
 
 /** `allEndless` has the covering sizes that reach no final state. That is a fact about the row only if one is the row's size. */
-function deadlockDoubts(row: SearchedRow, allEndless: readonly SearchedRow[]): Note[] {
+function deadlockDoubts(row: SearchedRow, allEndless: readonly SearchedRow[]): Doubt[] {
   const own = allEndless.find(({ run }) => isDeepStrictEqual(run.parameters, row.run.parameters));
   if (own !== undefined) return neverFinal(own);
   const endless = allEndless.at(-1);
@@ -153,7 +153,7 @@ function deadlockDoubts(row: SearchedRow, allEndless: readonly SearchedRow[]): N
   ];
 }
 
-function temporalDoubt({ run }: SizedCheck, name: string): Note {
+function temporalDoubt({ run }: SizedCheck, name: string): Doubt {
   return {
     kind: "not-checked",
     name,
@@ -187,8 +187,8 @@ function omittedBy(row: SearchedRow, rows: readonly EndedRow[]): Omitted {
 }
 
 /** A size that reaches no final state does not show that another one can. */
-function neverFinal({ run, result }: SearchedRow): Note[] {
-  const open = failingNotes(noteFields(doubtsOf(run, result), { isStrict: true, allowed: [] }));
+function neverFinal({ run, result }: SearchedRow): Doubt[] {
+  const open = failingDoubts(doubtFields(doubtsOf(run, result), { isStrict: true, allowed: [] }));
   return open.filter(({ kind }) => kind === "never-final");
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { judgementOf } from "../../report/conclusion.ts";
-import { ACCEPTED } from "../../report/notes.ts";
+import { ACCEPTED } from "../../report/doubts.ts";
 import type { Resizing } from "../../search/bounds/resizing.ts";
 import { decisive } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";

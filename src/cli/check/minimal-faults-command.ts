@@ -6,6 +6,7 @@ import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { commandFeatures, rawOptions } from "../../check/command-line/raw-options.ts";
 import { reportTargets } from "../../check/command-line/report-files.ts";
 import { documentText, paint, print, width } from "../../check/command-line/terminal.ts";
+import { doubtError, judgedDoubts, policyFor, withJudgedDoubts } from "../../check/doubts/conclude.ts";
 import { specPath } from "../../check/load/spec-path.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { preparingLimits } from "../../check/load/thread-limits.ts";
@@ -19,7 +20,6 @@ import {
   type MinimalFaults,
   minimalFaults,
 } from "../../check/minimal-faults/minimal-faults.ts";
-import { doubtError, judgedDoubts, policyFor, withJudgedDoubts } from "../../check/notes/conclude.ts";
 import { commandFor } from "../../check/options/check-words.ts";
 import { refuseInMode } from "../../check/options/combinations/refuse.ts";
 import {
@@ -31,9 +31,9 @@ import {
 import { isTla } from "../../check/options/tla-files.ts";
 import { checkTypes } from "../../check/types/check-types.ts";
 import { typeRequest } from "../../check/types/type-request.ts";
+import type { DoubtFields } from "../../report/doubts.ts";
 import { textOfRun } from "../../report/formats/kinds.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
-import type { NoteFields } from "../../report/notes.ts";
 import { paintFor } from "../../report/text/style.ts";
 import type { TextOptions } from "../../report/text/trace-text.ts";
 import { typeDoubts } from "../../report/type-check.ts";
@@ -105,7 +105,7 @@ async function analyse(given: CommandArguments, json: boolean): Promise<Outcome>
     types,
     policyFor(path, options.notePolicy),
   );
-  const searches = withDoubts(decisive, notes);
+  const searches = inEachSearch(decisive, notes);
   if (runner.unsearched !== null) searches.push(await unsearchedRun(given, runner.unsearched));
   const { breaking, declared, ...found } = analysis;
   const properties = [...breaking].map(([property, combinations]) => ({ property, breaking: combinations }));
@@ -124,7 +124,7 @@ async function analyse(given: CommandArguments, json: boolean): Promise<Outcome>
 }
 
 /** Gives the doubts of the whole analysis to the last search, so that a report has each of them once. */
-function withDoubts(searches: readonly ReportInput[], doubts: NoteFields): ReportInput[] {
+function inEachSearch(searches: readonly ReportInput[], doubts: DoubtFields): ReportInput[] {
   return searches.map((search, at) => withJudgedDoubts(search, at === searches.length - 1 ? doubts : {}));
 }
 

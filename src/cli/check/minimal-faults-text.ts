@@ -3,13 +3,13 @@
 import { columns, hang, plural } from "../../base/text/layout.ts";
 import type { Breaking, FaultCounts, MinimalFaults } from "../../check/minimal-faults/minimal-faults.ts";
 import { assumedInWords } from "../../report/assumptions.ts";
-import type { NoteFields } from "../../report/notes.ts";
-import { noteLines } from "../../report/text/notes-text.ts";
+import type { DoubtFields } from "../../report/doubts.ts";
+import { doubtLines } from "../../report/text/doubts-text.ts";
 import type { TextOptions } from "../../report/text/trace-text.ts";
 import type { TypeCheck } from "../../report/type-check.ts";
 import { ANY, type FaultAmount } from "../../spec/faults/amounts.ts";
 
-export interface MinimalFaultsReport extends NoteFields, Omit<MinimalFaults, "breaking" | "declared"> {
+export interface MinimalFaultsReport extends DoubtFields, Omit<MinimalFaults, "breaking" | "declared"> {
   readonly limits: FaultCounts;
   /** The fault budgets that --faults does not vary, such as the spec's defaults. They apply to every combination. */
   readonly fixed: FaultCounts;
@@ -70,7 +70,7 @@ export function minimalFaultsText(
       `These reachability goals were not checked: ${goals.join(", ")}. To check them, run without --minimal-faults.`,
     );
   }
-  lines.push(...noteLines(report, { paint, width }));
+  lines.push(...doubtLines(report, { paint, width }));
   if (command !== null) lines.push("", "To print the first trace:", command);
   return `${lines.join("\n")}\n`;
 }

@@ -18,7 +18,7 @@ import {
 import { gateChangeOf, judgeChange, openingOf, recordingBranches } from "../../changes/gate/change/review.ts";
 import { type WeakerRule, weakerRuleOf } from "../../changes/gate/change/weaker-rule.ts";
 import { CiCheckpoints } from "../../changes/gate/checkpoints.ts";
-import { withNoteFlags } from "../../changes/gate/doubts.ts";
+import { withDoubtFlags } from "../../changes/gate/doubts.ts";
 import { rowWithNextSteps } from "../../changes/gate/failure/next-steps.ts";
 import { boundedCheck } from "../../changes/gate/fallback/bounded-check.ts";
 import { runGate } from "../../changes/gate/gate-run.ts";
@@ -83,7 +83,7 @@ async function ci(given: CommandArguments, json: boolean): Promise<number> {
   const sources = { cache, base, changedOnly: flags.has("changed-only") };
   const typesOf = ciTypes({ flag: types, config: config.types }, interrupted);
   const checks = await lookUp(
-    config.checks.map((check) => withWalkFlags(withNoteFlags(check, notePolicy), walkFlags)),
+    config.checks.map((check) => withWalkFlags(withDoubtFlags(check, notePolicy), walkFlags)),
     sources,
     async (check) => (isSelected(check) ? typesOf(check) : undefined),
   );

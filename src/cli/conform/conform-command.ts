@@ -18,19 +18,19 @@ import {
   writeTexts,
 } from "../../check/command-line/report-files.ts";
 import { jsonText, paint, print, warn, width } from "../../check/command-line/terminal.ts";
+import { policyFor, withDoubts } from "../../check/doubts/conclude.ts";
+import { DoubtLog } from "../../check/doubts/doubt-log.ts";
 import { bundle, bundleData } from "../../check/load/bundle.ts";
 import { specPath } from "../../check/load/spec-path.ts";
-import { type OnNote, SpecThread } from "../../check/load/spec-thread.ts";
+import { type OnDoubt, SpecThread } from "../../check/load/spec-thread.ts";
 import { preparingLimits } from "../../check/load/thread-limits.ts";
-import { policyFor, withNotes } from "../../check/notes/conclude.ts";
-import { NoteLog } from "../../check/notes/note-log.ts";
 import { LIMITED_REPORTS } from "../../check/options/option-table.ts";
 import { refuseTla } from "../../check/options/tla-files.ts";
 import { reportConditions } from "../../real-code/conform/logs/conditions.ts";
 import type { JudgedLog } from "../../real-code/conform/logs/conform-thread.ts";
 import { STANDARD_INPUT } from "../../real-code/conform/logs/json-lines.ts";
 import type { ConformSetup, SubjectInfo } from "../../real-code/conform/logs/subject.ts";
-import { notesText } from "../../report/text/notes-text.ts";
+import { doubtsText } from "../../report/text/doubts-text.ts";
 import { FORMATS, type FormatInput } from "./conform-formats.ts";
 import { conformReport } from "./conform-report.ts";
 import { conformText } from "./conform-text.ts";
@@ -54,15 +54,15 @@ export async function conformCommand(typed: CommandArguments, json: boolean): Pr
   if (files.includes(STANDARD_INPUT)) process.stdin.pause();
   interruptible();
   const { notePolicy } = setup.options;
-  const noteLog = new NoteLog(notePolicy);
+  const doubtLog = new DoubtLog(notePolicy);
   const executions = setup.isMerged ? [files] : files.map((file) => [file]);
-  const { info, judged } = await judgeAll(setup, executions, noteLog.add);
+  const { info, judged } = await judgeAll(setup, executions, doubtLog.add);
   await stopHandlingInterrupts();
   const logs = judged.map(({ result }) => result);
   const seconds = Math.round(performance.now() - began) / 1000;
-  const report = withNotes(
+  const report = withDoubts(
     conformReport(info, setup.map.file, logs, seconds),
-    noteLog.notes,
+    doubtLog.notes,
     policyFor(info.run.file, notePolicy),
   );
   const errors = logs.flatMap(({ verdict, error }) => (verdict === "failed" ? [error!] : []));
@@ -75,7 +75,7 @@ export async function conformCommand(typed: CommandArguments, json: boolean): Pr
     category: categoryOfEnvironment(process.env),
   };
   const printed = writeTexts(targets, (kind) => FORMATS[kind](input));
-  const notes = notesText(report, { paint: paint(), width: width() });
+  const notes = doubtsText(report, { paint: paint(), width: width() });
   const text = errors.length === logs.length ? "" : conformText(report, paint(), width()) + notes;
   await print(json ? jsonText(report) : text + printed);
   return report.exitCode;
@@ -142,13 +142,13 @@ function numberOf({ values }: CommandArguments, name: string, form: RegExp, want
 async function judgeAll(
   setup: ConformSetup,
   logs: readonly (readonly string[])[],
-  onNote: OnNote,
+  onDoubt: OnDoubt,
 ): Promise<{ info: SubjectInfo; judged: JudgedLog[] }> {
   const { workers, secondsMax } = setup.options.search;
   const newThread = () =>
     new SpecThread<typeof import("../../real-code/conform/logs/conform-thread.ts")>(
       new URL("../../real-code/conform/logs/conform-thread.js", import.meta.url),
-      { onNote, limits: preparingLimits(secondsMax) },
+      { onDoubt, limits: preparingLimits(secondsMax) },
     );
   await using threads = disposedTogether(Array.from({ length: Math.min(workers, logs.length) }, newThread));
   const judged: JudgedLog[] = [];

@@ -5,21 +5,21 @@ import { jsonText } from "../../check/command-line/terminal.ts";
 import type { ReadValue, TraceStep } from "../../engine/step/trace.ts";
 import { stepLabel } from "../../real-code/conform/logs/prefix-trace.ts";
 import type { LogPlace, LogResult } from "../../real-code/conform/result.ts";
+import { type DoubtFields, doubtsWithFailure } from "../../report/doubts.ts";
 import { annotationLine } from "../../report/formats/github.ts";
 import { snapshotPage } from "../../report/formats/html.ts";
 import type { ShownTrace } from "../../report/formats/page-data.ts";
 import { SARIF_SCHEMA } from "../../report/formats/sarif.ts";
-import { type NoteFields, notesWithFailure } from "../../report/notes.ts";
 import { leadOf } from "../../report/outcome.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { repositoryPath, type SourceRoot, uriOf } from "../../report/source-root.ts";
-import { noteSummary } from "../../report/text/summary.ts";
+import { doubtSummary } from "../../report/text/summary.ts";
 import type { ConformReport } from "./conform-report.ts";
 import { summaryOf } from "./conform-text.ts";
 import { findingsOf, type LogFinding, sentencesOf } from "./findings.ts";
 
 export interface FormatInput {
-  readonly report: ConformReport & NoteFields;
+  readonly report: ConformReport & DoubtFields;
   readonly run: RunInfo;
   /** One trace for each log. */
   readonly traces: readonly (readonly TraceStep[])[];
@@ -34,7 +34,7 @@ export const FORMATS: Readonly<Record<string, (input: FormatInput) => string>> =
   html,
 };
 
-function findingsAndNotes({ report }: FormatInput): LogFinding[] {
+function findingsAndDoubts({ report }: FormatInput): LogFinding[] {
   const notes = (report.notes ?? []).map(
     ({ id, message, location, fails }): LogFinding => ({
       rule: "dscheck/note",
@@ -50,7 +50,7 @@ function findingsAndNotes({ report }: FormatInput): LogFinding[] {
 
 function github(input: FormatInput): string {
   const { sourceRoot } = input;
-  return findingsAndNotes(input)
+  return findingsAndDoubts(input)
     .map((finding) => {
       const { level, at, title } = finding;
       const message = sentencesOf(finding).join("\n");
@@ -61,7 +61,7 @@ function github(input: FormatInput): string {
 
 function sarif(input: FormatInput): string {
   const { report, sourceRoot, category } = input;
-  const findings = findingsAndNotes(input);
+  const findings = findingsAndDoubts(input);
   const located = ({ file, line }: LogPlace): object => {
     const uri = uriOf(repositoryPath(file, sourceRoot));
     return { physicalLocation: { artifactLocation: { uri }, region: { startLine: line } } };
@@ -124,7 +124,7 @@ function html({ report, run, traces }: FormatInput): string {
   });
   const summary = [
     ...summaryOf(report).map(([label, text]) => ({ label, text: [text] })),
-    ...noteSummary(notesWithFailure(report)),
+    ...doubtSummary(doubtsWithFailure(report)),
   ];
   if (shown.length === 0) shown.push({ title: leadOf(summary), steps: [], failure: null });
   const subject = { ...run, verdict: null, summary, facts: [] };

@@ -14,9 +14,9 @@ import type { CodeChanges } from "../../changes/diff/declared-texts.ts";
 import type { TraceStep } from "../../engine/step/trace.ts";
 import { scenarioOf } from "../../report/claim.ts";
 import { type Conclusion, conclusionOf } from "../../report/conclusion.ts";
+import { doubtsWithFailure } from "../../report/doubts.ts";
 import { cutPage, SUMMARY_BYTES_MAX } from "../../report/formats/page-size.ts";
-import { notesWithFailure } from "../../report/notes.ts";
-import { noteLines } from "../../report/text/notes-text.ts";
+import { doubtLines } from "../../report/text/doubts-text.ts";
 import type { Paint } from "../../report/text/style.ts";
 import { paintFor } from "../../report/text/style.ts";
 import { violationLines } from "../../report/text/trace-text.ts";
@@ -34,7 +34,7 @@ export function behaviourDiffText(input: DiffInput, report: DiffReport, paint: P
     const lines = behaviourLines(input, side, paint, width);
     if (lines.length > 0) blocks.push(lines);
   }
-  blocks.push([...lastLines(input, report, width), ...noteLines(report, { paint, width })]);
+  blocks.push([...lastLines(input, report, width), ...doubtLines(report, { paint, width })]);
   blocks.push(hang("", verdictOf(input, report), width).map(colour));
   return `${blocks.map((lines) => lines.join("\n")).join("\n\n")}\n`;
 }
@@ -318,7 +318,7 @@ export function behaviourDiffMarkdown(input: DiffInput, report: DiffReport): str
     "",
     `**${escaped(verdictOf(input, report))}**`,
     "",
-    ...notesWithFailure(report).flatMap(({ label, text }) => [`${label}: ${escaped(text)}`, ""]),
+    ...doubtsWithFailure(report).flatMap(({ label, text }) => [`${label}: ${escaped(text)}`, ""]),
     ...table,
     ...behaviours,
     `<sub>${escaped(settingsOf(input))}; dscheck ${report.dscheck}</sub>`,

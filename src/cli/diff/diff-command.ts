@@ -21,11 +21,11 @@ import { type Inclusion, inclusionInParts } from "../../changes/diff/inclusion.t
 import type { ObservedItems } from "../../changes/diff/observation.ts";
 import { specAtRevision } from "../../changes/revisions/old-spec.ts";
 import type { CommandArguments } from "../../check/command-line/arguments.ts";
-import { notePolicyIn, resources } from "../../check/command-line/raw-options.ts";
+import { doubtPolicyIn, resources } from "../../check/command-line/raw-options.ts";
 import { emptiedTargets, writeTexts } from "../../check/command-line/report-files.ts";
 import { jsonText, paint, print, width } from "../../check/command-line/terminal.ts";
+import { policyFor, withDoubts } from "../../check/doubts/conclude.ts";
 import { specPath } from "../../check/load/spec-path.ts";
-import { policyFor, withNotes } from "../../check/notes/conclude.ts";
 import { LIMITED_REPORTS } from "../../check/options/option-table.ts";
 import { refuseTla } from "../../check/options/tla-files.ts";
 import { paintFor } from "../../report/text/style.ts";
@@ -66,7 +66,7 @@ export async function diffCommand(given: CommandArguments, json: boolean): Promi
   const input = await compare(given, observation, limits, sources);
   removeDirectory(scratch);
   await stopHandlingInterrupts();
-  const report = withNotes(diffReport(input), input.notes, policyFor(sources[1].path, input.notePolicy));
+  const report = withDoubts(diffReport(input), input.notes, policyFor(sources[1].path, input.notePolicy));
   const printed = writeTexts(targets, (kind) => reportText(kind, input, report));
   await print((json ? jsonText(report) : behaviourDiffText(input, report, paint(), width())) + printed);
   return report.exitCode;
@@ -139,7 +139,7 @@ async function compare(
   sources: readonly [VersionSource, VersionSource],
 ): Promise<DiffInput> {
   const started = performance.now();
-  const notePolicy = notePolicyIn(given);
+  const notePolicy = doubtPolicyIn(given);
   await using threads = disposedTogether(sources.map((source) => versionThread(source, { notePolicy })));
   const [older, newer] = threads;
   const [oldSide, newSide] = [await declaringSide(older), await declaringSide(newer)];
@@ -174,7 +174,7 @@ async function compare(
     code: codeChanges(oldCheck.code, newCheck.code),
     gained: await direction(newer, newSystem, oldSystem, limits.pairs),
     lost: await direction(older, oldSystem, newSystem, limits.pairs),
-    // A note that only the old version has must not fail the change that repairs it.
+    // A doubt that only the old version has must not fail the change that repairs it.
     notes: newer.notes.concat(newCheck.run.notes ?? []),
     notePolicy,
     seconds: (performance.now() - started) / 1000,

@@ -9,8 +9,8 @@ import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { portOf } from "../../check/command-line/port.ts";
 import { rawOptions } from "../../check/command-line/raw-options.ts";
 import { documentText, print } from "../../check/command-line/terminal.ts";
+import { DoubtLog } from "../../check/doubts/doubt-log.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
-import { NoteLog } from "../../check/notes/note-log.ts";
 import { checkOptions } from "../../check/options/options.ts";
 
 /** The default limits of the background search for violations. They are low because the user waits for it. */
@@ -27,7 +27,7 @@ export async function exploreCommand(given: CommandArguments, json: boolean): Pr
   interruptible();
   await using thread = new SpecThread<typeof import("./explore-thread.ts")>(
     new URL("./explore-thread.js", import.meta.url),
-    { onNote: new NoteLog().add },
+    { onDoubt: new DoubtLog().add },
   );
   const at = given.values.get("at")?.[0] ?? null;
   const { url, spec } = await thread.call("explore", given.spec!, options, { host, port, at });

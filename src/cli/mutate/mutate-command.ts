@@ -8,13 +8,13 @@ import { readMutants } from "../../changes/mutate/read-mutants.ts";
 import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { commandOptions } from "../../check/command-line/raw-options.ts";
 import { jsonText, paint, print, width } from "../../check/command-line/terminal.ts";
+import { policyFor, withDoubts } from "../../check/doubts/conclude.ts";
 import { specPath } from "../../check/load/spec-path.ts";
-import { policyFor, withNotes } from "../../check/notes/conclude.ts";
 import { refuseTla } from "../../check/options/tla-files.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { checkLeniently } from "../../check/run/runner.ts";
 import { judgementOf } from "../../report/conclusion.ts";
-import { notesText } from "../../report/text/notes-text.ts";
+import { doubtsText } from "../../report/text/doubts-text.ts";
 import { mutationText } from "./mutation-text.ts";
 
 export async function mutateCommand(given: CommandArguments, json: boolean): Promise<number> {
@@ -32,9 +32,9 @@ export async function mutateCommand(given: CommandArguments, json: boolean): Pro
   const mutated = await mutate(checked, mutants, { options, began, onProgress: progress() });
   if (process.stderr.isTTY) process.stderr.write("\r\x1b[K");
   await stopHandlingInterrupts();
-  // Only the notes of the unchanged spec count, because a mutant is wrong on purpose.
-  const document = withNotes(mutated, checked.run.notes ?? [], policyFor(path, options.notePolicy));
-  const notes = notesText(document, { paint: paint(), width: width() });
+  // Only the doubts of the unchanged spec count, because a mutant is wrong on purpose.
+  const document = withDoubts(mutated, checked.run.notes ?? [], policyFor(path, options.notePolicy));
+  const notes = doubtsText(document, { paint: paint(), width: width() });
   await print(json ? jsonText(document) : mutationText(document, paint(), width()) + notes);
   return document.exitCode;
 }

@@ -11,8 +11,8 @@ import { attempt } from "../../check/command-line/files.ts";
 import { expectWritable, inputsAtRisk, outputOf } from "../../check/command-line/output-files.ts";
 import { specFrom } from "../../check/command-line/report-files.ts";
 import { paint, width } from "../../check/command-line/terminal.ts";
+import { DoubtLog } from "../../check/doubts/doubt-log.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
-import { NoteLog } from "../../check/notes/note-log.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { type ChoiceSequence, linkText, type StateAnswer } from "../../viewer/explore/api.ts";
 import { COMMAND_NAMES, type CommandName, commandIn, helpLines, wrongLine } from "./commands.ts";
@@ -288,7 +288,7 @@ export class ReplSession {
     await this.#say(["", ...this.#texts().offerList(this.#here)]);
   }
 
-  /** Replaces a terminated thread, and restores the path if the spec is unchanged. Then throws `error` with a note. */
+  /** Replaces a terminated thread, and restores the path if the spec is unchanged. Then throws `error` with a doubt. */
   async #restart(error: Error): Promise<never> {
     const { path, digest } = this.#here;
     await this.#thread[Symbol.asyncDispose]();
@@ -348,7 +348,7 @@ export class ReplSession {
 }
 
 function startThread(): ReplThread {
-  return new SpecThread(new URL("./repl-thread.js", import.meta.url), { onNote: new NoteLog().add });
+  return new SpecThread(new URL("./repl-thread.js", import.meta.url), { onDoubt: new DoubtLog().add });
 }
 
 function numberIn(text: string, command: CommandName): number {

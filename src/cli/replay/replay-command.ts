@@ -4,38 +4,38 @@ import { EXIT } from "../../base/errors.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../base/os/interrupt.ts";
 import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { inputsOfSpec } from "../../check/command-line/inputs.ts";
-import { notePolicyIn } from "../../check/command-line/raw-options.ts";
+import { doubtPolicyIn } from "../../check/command-line/raw-options.ts";
 import { expectKinds, reportTargets, writeReports } from "../../check/command-line/report-files.ts";
 import { jsonText, paint, print, width } from "../../check/command-line/terminal.ts";
 import { mayHaveRepair } from "../../check/compare/repair.ts";
+import { policyFor, withDoubts } from "../../check/doubts/conclude.ts";
+import { DoubtLog } from "../../check/doubts/doubt-log.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
-import { policyFor, withNotes } from "../../check/notes/conclude.ts";
-import { NoteLog } from "../../check/notes/note-log.ts";
 import { LIMITED_REPORTS } from "../../check/options/option-table.ts";
 import type { ReplayRun } from "../../check/replay/run-replay.ts";
-import { distinctNotes, noteFields } from "../../report/notes.ts";
-import { notesText } from "../../report/text/notes-text.ts";
+import { distinctDoubts, doubtFields } from "../../report/doubts.ts";
+import { doubtsText } from "../../report/text/doubts-text.ts";
 import { reportingFailure } from "../check/failed-reports.ts";
 import { replayText } from "./replay-text.ts";
 
 export async function replayCommand(given: CommandArguments, json: boolean): Promise<number> {
   const targets = await reportTargets(given);
   expectKinds(targets, LIMITED_REPORTS.replay, "replay");
-  const notePolicy = notePolicyIn(given);
-  const log = new NoteLog(notePolicy);
+  const notePolicy = doubtPolicyIn(given);
+  const log = new DoubtLog(notePolicy);
   interruptible();
   if (given.flags.has("inspect")) interrupted.addEventListener("abort", endBySignal);
   const thread = new SpecThread<typeof import("../../check/trace-files/replay-file.ts")>(
     new URL("../../check/trace-files/replay-file.js", import.meta.url),
-    { onNote: log.add },
+    { onDoubt: log.add },
   );
   const plain = await reportingFailure(given, targets, () => thread.callOnce("replayFile", given));
   // The JSON report of a replay has no explanation.
   const replayed = json && targets.length === 0 ? plain : await comparedWithRepair(plain);
   await stopHandlingInterrupts();
   const policy = policyFor(replayed.input.run.file, notePolicy);
-  const report = withNotes(replayed.report, log.notes, policy);
-  const run = { ...replayed.input.run, doubts: noteFields(distinctNotes(log.notes), policy) };
+  const report = withDoubts(replayed.report, log.notes, policy);
+  const run = { ...replayed.input.run, doubts: doubtFields(distinctDoubts(log.notes), policy) };
   // Only the replayed file names the spec.
   const ofSpec = targets.length === 0 ? [] : await inputsOfSpec(run.file, run.files);
   const guarded = targets.map((target) => ({ ...target, inputs: [...target.inputs, ...ofSpec] }));
@@ -44,7 +44,7 @@ export async function replayCommand(given: CommandArguments, json: boolean): Pro
   await print(
     json
       ? jsonText(report)
-      : replayText(run, report, replayed.ending, options) + notesText(report, options) + printed,
+      : replayText(run, report, replayed.ending, options) + doubtsText(report, options) + printed,
   );
   return report.exitCode;
 }

@@ -8,6 +8,7 @@
  */
 
 import type { SourceLocation } from "../../spec/call-site.ts";
+import { raiseDoubt } from "../../spec/doubts.ts";
 import {
   AssertionFailure,
   EvaluationError,
@@ -25,7 +26,6 @@ import type {
   PropertyKind,
 } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { note } from "../../spec/notes.ts";
 import { observeHiddenReads } from "../../spec/shortcuts/hidden-fields.ts";
 import type { Operation } from "../../spec/state/made.ts";
 import { areSameOperations } from "../../spec/state/operations.ts";
@@ -159,7 +159,7 @@ export function repeatAction(instance: Instance, argument: unknown, parts: PartA
 
 /** This is no error, because the action may mean the other messages. */
 export function noteMissedMessage({ name, receive, location }: ActionDefinition): void {
-  note(
+  raiseDoubt(
     "mailbox",
     name,
     `Action ${name} receives a message and also reads the mailbox, but does not see that message there: m.receive() removes the message from ${receive!.network.name} before the action runs. The action would behave differently if the message were still in the mailbox. To see it there, add the option { keep: true } and remove it with s.discard()`,

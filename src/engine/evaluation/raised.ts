@@ -1,5 +1,5 @@
 /** Evaluates a spec as if its bounds were higher. Such a call belongs to no searched state, so it raises no doubt. */
-import { holdingObservations } from "../../spec/notes.ts";
+import { holdingObservations } from "../../spec/doubts.ts";
 import { heightsAbove } from "../../spec/state/budgets.ts";
 import { areSameOperations } from "../../spec/state/operations.ts";
 import { type ActionResult, evaluateAction, supposing } from "./evaluate-spec.ts";

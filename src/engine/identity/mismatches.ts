@@ -9,8 +9,8 @@ import {
   isOrdered,
   isRecord,
 } from "immutable";
+import { raiseDoubt } from "../../spec/doubts.ts";
 import { RuleError } from "../../spec/errors.ts";
-import { note } from "../../spec/notes.ts";
 import { StateVariable } from "../../spec/state/state-variable.ts";
 import { isPlainObject, isValueObject } from "../../spec/values/value.ts";
 
@@ -34,7 +34,7 @@ export function refuseVariable(given: unknown, comparison: Comparison): void {
 }
 
 /**
- * Call this for two values that compared unequal. Makes a note if they differ only in kind, as a Set and a List can.
+ * Call this for two values that compared unequal. Makes a doubt if they differ only in kind, as a Set and a List can.
  * That is no error, because a variable may hold values of both kinds.
  */
 export function noteOtherKind(a: unknown, b: unknown, comparison: Comparison): false {
@@ -42,7 +42,7 @@ export function noteOtherKind(a: unknown, b: unknown, comparison: Comparison): f
   if (ours === null || theirs === null) return false;
   if (ours === theirs && isOrdered(a) === isOrdered(b)) return false;
   if (hasKeys(ours) !== hasKeys(theirs) || !haveSameMembers(contentsOf(a), contentsOf(b))) return false;
-  note(
+  raiseDoubt(
     "comparison",
     ours === theirs
       ? `ordered-${ours}`

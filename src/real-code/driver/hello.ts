@@ -1,8 +1,8 @@
 /** Validates a driver's answer to `hello`. */
 import { FORMATS } from "../../base/formats.ts";
 import { isFields } from "../../engine/step/pattern.ts";
+import { raiseDoubt } from "../../spec/doubts.ts";
 import type { DriverHello } from "../../spec/model/implementation.ts";
-import { note } from "../../spec/notes.ts";
 
 const OWNERS: readonly unknown[] = ["leader", "follower", "any", "never"];
 
@@ -26,7 +26,7 @@ export function readHello(answer: Readonly<Record<string, unknown>>): DriverHell
 /** An invalid optional field is no error, because the driver may use that name for a purpose of its own. */
 function noteIgnored(field: string, given: unknown, rule: string): void {
   const message = `dscheck ignores ${JSON.stringify(given)} in the field "${field}" of the driver's answer to hello, because ${rule}; correct it, or rename the field`;
-  note("driver-hello", field, message, null);
+  raiseDoubt("driver-hello", field, message, null);
 }
 
 function readLinks(links: unknown): DriverHello["links"] {

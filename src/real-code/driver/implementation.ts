@@ -32,7 +32,7 @@ import { Confinement } from "./confinement.ts";
 import { declareNoCrash } from "./crashes.ts";
 import { auditDigests, expectSameLibrary, expectSteps } from "./digest-audit.ts";
 import { connectInProcess } from "./in-process.ts";
-import { notesOfListedNames } from "./listed-names.ts";
+import { doubtsOfListedNames } from "./listed-names.ts";
 import { LiveNodes } from "./live/live-nodes.ts";
 import { CRASHED, LibraryGraph, type LibraryStep, prepareShared } from "./node-graph.ts";
 import { startDriver } from "./process.ts";
@@ -218,7 +218,7 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
     indexFields: options.indexes?.fields ?? [],
     inputs: driver.hello.inputs,
     reportedCrashes,
-    notes: () => notesOfListedNames(m, options, location),
+    notes: () => doubtsOfListedNames(m, options, location),
     beginSearch(checkpoint, isFirst) {
       const shared = checkpoint ? join(checkpoint.directory, DRIVER_STEPS) : `${file}.${DRIVER_STEPS}`;
       if (isFirst && checkpoint) prepareShared(checkpoint.directory, !checkpoint.resume);

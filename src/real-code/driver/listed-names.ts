@@ -1,16 +1,16 @@
 /** Finds misspelt names in the options `routine` and `direct` of `m.implementation`. */
 import type { SourceLocation } from "../../spec/call-site.ts";
 import { isNear } from "../../spec/did-you-mean.ts";
+import type { Doubt } from "../../spec/doubts.ts";
 import type { Model } from "../../spec/model/model.ts";
-import type { Note } from "../../spec/notes.ts";
 
 interface Lists {
   readonly routine?: readonly string[];
   readonly direct?: readonly string[];
 }
 
-/** A correct list may name what only other parameters declare. So only a near miss of an unlisted name gets a note. */
-export function notesOfListedNames(m: Model, lists: Lists, location: SourceLocation | null): Note[] {
+/** A correct list may name what only other parameters declare. So only a near miss of an unlisted name gets a doubt. */
+export function doubtsOfListedNames(m: Model, lists: Lists, location: SourceLocation | null): Doubt[] {
   const actions = m.actions.map(({ name }) => name);
   const declared = { routine: actions, direct: [...m.properties.map(({ name }) => name), ...actions] };
   return (["routine", "direct"] as const).flatMap((option) => {

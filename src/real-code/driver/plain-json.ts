@@ -1,11 +1,11 @@
 /**
  * Writes a driver's data as JSON. A value whose content JSON.stringify would destroy is refused. If it drops only
- * something that the reader may not need, such as a getter or a callback, the check gets a note.
+ * something that the reader may not need, such as a getter or a callback, the check gets a doubt.
  */
 
 import { callSite } from "../../spec/call-site.ts";
+import { raiseDoubt } from "../../spec/doubts.ts";
 import { RuleError } from "../../spec/errors.ts";
-import { note } from "../../spec/notes.ts";
 import { isId } from "../../spec/values/ids.ts";
 import { isPlainObject, isValueObject } from "../../spec/values/value.ts";
 
@@ -36,7 +36,7 @@ const GAP: Loss = {
   claim: "the receiver of a message accepts null in place of undefined in an array",
 };
 
-/** If `assumed` is given, a loss that the library can undo adds a claim for the verdict, and no note. */
+/** If `assumed` is given, a loss that the library can undo adds a claim for the verdict, and no doubt. */
 export function plainJson(data: unknown, reader: Reader, assumed?: Set<string>): string {
   const outer: Container[] = [];
   return JSON.stringify(data, function (this: Record<string, unknown>, name, written) {
@@ -62,11 +62,11 @@ function notPlain(field: string, value: string): string {
 
 function noteLoss(field: string, { value, effect, remedy }: Loss, reader: Reader): void {
   const name = field || (reader === "library" ? "message" : "output");
-  note(
+  raiseDoubt(
     "driver-data",
     name,
     `${notPlain(field, value)}. ${effect}. If that matters to the ${reader}, ${remedy}`,
-    // The note is about the field. It names no action, because actions share the cached answers of a driver.
+    // The doubt is about the field. It names no action, because actions share the cached answers of a driver.
     callSite,
   );
 }

@@ -17,9 +17,9 @@ import { PHASE } from "../../search/phase.ts";
 import type { PropertyResult } from "../../search/result.ts";
 import type { SearchData } from "../../search/result-data.ts";
 import type { WorkerProgram } from "../../search/worker.ts";
+import { holdingObservations, type Observation, observe } from "../../spec/doubts.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { holdingObservations, type Observation, observe } from "../../spec/notes.ts";
 import { engineMemory } from "../../walks/model-subject.ts";
 import { keepMessages } from "../../walks/model-system.ts";
 import { guidedProgram, hashesAlong, systemFor, traceReporter } from "../sets/traces.ts";
@@ -71,7 +71,7 @@ export class PathsProgram {
     this.#context = new WorkerContext(model, { memory: ownMemory, options: own, worker: 0 }, reporter);
   }
 
-  /** An attempt that ends with an objection leaves no note, because its evaluations may be impossible. */
+  /** An attempt that ends with an objection leaves no doubt, because its evaluations may be impossible. */
   run(): void {
     const held = new Map<string, Observation>();
     const holder = { known: new Set<string>(), hold: (key: string, one: Observation) => held.set(key, one) };
@@ -152,7 +152,7 @@ export class PathsProgram {
     const { control, reporter } = this.#context;
     const search = this.#search;
     const ending = search?.worklist.ending ?? null;
-    // A limit may have stopped another worker just before the last result. A pass would then lack its notes and its audit.
+    // A limit may have stopped another worker just before the last result. A pass would then lack its doubts and its audit.
     const stop = ending === null || ending === "complete" ? control[CONTROL.interrupt] : STOP.none;
     assert(ending !== null || stop !== STOP.none, "a search without an ending was stopped");
     // The search of sets may need less memory.

@@ -11,8 +11,8 @@ import { ask } from "../../engine/evaluation/evaluate-spec.ts";
 import { Recorder } from "../../engine/evaluation/observe.ts";
 import type { Check, CheckInstance } from "../../engine/properties/check.ts";
 import type { AnswerWithReads, AskedCheck } from "../../engine/properties/checks.ts";
+import { holdingObservations } from "../../spec/doubts.ts";
 import type { RoundsDefinition } from "../../spec/model/definitions.ts";
-import { holdingObservations } from "../../spec/notes.ts";
 import { type FieldMask, isAll, maskOf, NO_FIELDS, overlaps, unionOf } from "../sets/field-mask.ts";
 import { RoundFunctions } from "./clock.ts";
 
@@ -80,7 +80,7 @@ export class PropertyReads {
     const clock = new RoundFunctions(this.#engine, this.#definition);
     const { ordinal, firstSlot } = clock.variable;
     const count = parts.countOf(ordinal);
-    // These calls are no part of the search, so they must add no note.
+    // These calls are no part of the search, so they must add no doubt.
     holdingObservations({ known: new Set(), hold: () => {} }, () => {
       for (let record = 0; record < count; record += Math.ceil(count / SAMPLE_RECORDS)) {
         parts.resizeIfNeeded();

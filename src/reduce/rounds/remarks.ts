@@ -1,6 +1,6 @@
 /**
- * Keeps unreachable records out of the notes and bounds of a report. A remark is what an evaluation adds to the report
- * besides its result: a note, a call of a function of `m.noteIfUnused`, a bound that it hits, or a budget that it spends.
+ * Keeps unreachable records out of the doubts and bounds of a report. A remark is what an evaluation adds to the report
+ * besides its result: a doubt, a call of a function of `m.noteIfUnused`, a bound that it hits, or a budget that it spends.
  *
  * With rounds, the spec also runs on forgotten records, and on the pairs of untaken-steps.ts. So all remarks are held back, and
  * only the certain ones are published. remark-sources.ts decides those that actions have made on forgotten records. If a
@@ -10,7 +10,7 @@
 import type { Engine } from "../../engine/engine.ts";
 import type { Instance } from "../../engine/evaluation/instances.ts";
 import { BFS } from "../../search/bfs/control.ts";
-import { holdingObservations, type Observation, observe } from "../../spec/notes.ts";
+import { holdingObservations, type Observation, observe } from "../../spec/doubts.ts";
 import { breaksRounds } from "../reduce-off.ts";
 import type { EvaluatedRow } from "../sets/evaluated-row.ts";
 
@@ -102,7 +102,7 @@ export class Remarks {
     else this.#doubtful.add(remark);
   }
 
-  /** A relaxed search reports a note or bound if it might apply. */
+  /** A relaxed search reports a doubt or bound if it might apply. */
   confirmDoubtful(): void {
     for (const remark of this.#doubtful) this.confirm(remark);
   }

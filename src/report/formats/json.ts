@@ -27,10 +27,10 @@ import {
   type StateChange,
 } from "../changes.ts";
 import { conclusionOf, type ReportedConclusion } from "../conclusion.ts";
-import { type Warning, warningsOf } from "../doubts.ts";
+import type { DoubtFields } from "../doubts.ts";
+import { type Warning, warningsOf } from "../doubts-of-check.ts";
 import type { MESSAGE_WORDS } from "../itf.ts";
 import { inNotation } from "../notation.ts";
-import type { NoteFields } from "../notes.ts";
 import type { SummaryLine } from "../outcome.ts";
 import type { AddedProperty, DeclaredModel, Expected, FaultScope, RunInfo, TlaFiles } from "../run-info.ts";
 import type { Shortcuts } from "../shortcuts.ts";
@@ -115,7 +115,7 @@ export interface ReportedError {
 }
 
 /** The JSON report of a check. */
-export interface CheckReport extends NoteFields, TlaFiles {
+export interface CheckReport extends DoubtFields, TlaFiles {
   /** The version of dscheck. */
   readonly dscheck: string;
   /** While this is 1, fields may be added, but never change. */

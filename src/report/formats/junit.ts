@@ -14,7 +14,7 @@ import { isOfAction, isOfProperty, type Place, type Violation } from "../../engi
 import type { LibraryFinding } from "../../search/methods/simulation-result.ts";
 import type { PropertyResult } from "../../search/result.ts";
 import { conclusionOf, judgementOf } from "../conclusion.ts";
-import { notesWithFailure, type ReportedNote } from "../notes.ts";
+import { doubtsWithFailure, type ReportedDoubt } from "../doubts.ts";
 import { placeOf, type RunInfo, unsoundShortcut, whyNotChecked } from "../run-info.ts";
 import { repositoryPath } from "../source-root.ts";
 import { paintFor } from "../text/style.ts";
@@ -198,10 +198,10 @@ function findingCase({ name, status, violation }: LibraryFinding, input: ReportI
 }
 
 /** A doubt that does not fail the check is a skipped case, which fails no build. */
-function doubtCase(note: ReportedNote): Case {
-  const text = notesWithFailure({ notes: [note] }).map((line) => line.text);
-  const made = runCase(`doubt ${note.id}`, note.kind, note.fails ? "failure" : "skipped", note.message);
-  return { ...made, text: text.join("\n"), place: note.location };
+function doubtCase(doubt: ReportedDoubt): Case {
+  const text = doubtsWithFailure({ notes: [doubt] }).map((line) => line.text);
+  const made = runCase(`doubt ${doubt.id}`, doubt.kind, doubt.fails ? "failure" : "skipped", doubt.message);
+  return { ...made, text: text.join("\n"), place: doubt.location };
 }
 
 function propertyCase(property: PropertyResult, input: ReportInput): Case {

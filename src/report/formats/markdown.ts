@@ -14,9 +14,9 @@ import {
 } from "../../engine/step/trace.ts";
 import { judgementOf } from "../conclusion.ts";
 import { countFacts } from "../counts.ts";
+import { doubtsInWords } from "../doubts.ts";
 import { afterLast, fairRows, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { inNotation, stepName } from "../notation.ts";
-import { notesInWords } from "../notes.ts";
 import { leadOf, outcomeWords, type SummaryLine, withoutParagraph } from "../outcome.ts";
 import { placeOf } from "../run-info.ts";
 import { repositoryPath, type SourceRoot } from "../source-root.ts";
@@ -121,7 +121,7 @@ function summaryRows(lines: readonly SummaryLine[]): string[][] {
 }
 
 export function noteParagraphs({ run }: Pick<ReportInput, "run">): string[] {
-  return notesInWords(run.doubts, true).map(({ label, text }) => `${label}: ${escaped(cutLine(text))}`);
+  return doubtsInWords(run.doubts, true).map(({ label, text }) => `${label}: ${escaped(cutLine(text))}`);
 }
 
 function propertyTable({ run, result, sourceRoot }: ReportInput, room: number): string {

@@ -13,7 +13,7 @@ import {
 } from "../../engine/step/trace.ts";
 import { assumedInWords } from "../assumptions.ts";
 import { conclusionOf } from "../conclusion.ts";
-import { isWarningKind, type WarningKind } from "../doubts.ts";
+import { isWarningKind, type WarningKind } from "../doubts-of-check.ts";
 import { afterLast, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { inNotation, stepName } from "../notation.ts";
 import { placeOf, type RunInfo, whyNotChecked } from "../run-info.ts";

@@ -1,6 +1,6 @@
 /** The JSON report of a replay, which `replay()` also returns. While `schemaVersion` is 1, fields are only added. */
 import type { StepDifference, TraceStep, Violation, ViolationKind } from "../../engine/step/trace.ts";
-import type { NoteFields } from "../notes.ts";
+import type { DoubtFields } from "../doubts.ts";
 import type { Expected, RunInfo, TlaFiles } from "../run-info.ts";
 import { effectRows } from "../text/trace-text.ts";
 import {
@@ -41,7 +41,7 @@ export interface Override {
 }
 
 /** The JSON report of a replay. */
-export interface ReplayReport extends TlaFiles, NoteFields {
+export interface ReplayReport extends TlaFiles, DoubtFields {
   /** The version of dscheck. */
   readonly dscheck: string;
   /** While this is 1, fields may be added, but never change. */

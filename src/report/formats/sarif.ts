@@ -13,9 +13,9 @@
 
 import { truncated } from "../../base/text/layout.ts";
 import type { Place, TraceStep, Violation } from "../../engine/step/trace.ts";
+import { failingDoubts } from "../doubts.ts";
 import { afterLast, isTemporal } from "../lasso.ts";
 import { stepName } from "../notation.ts";
-import { failingNotes } from "../notes.ts";
 import type { RunInfo } from "../run-info.ts";
 import { isAbsolute, repositoryPath, uriOf } from "../source-root.ts";
 import { changeSummaries, messageSummaries } from "../text/step-summary.ts";
@@ -129,7 +129,7 @@ export function sarifDocument(input: ReportInput, identity: "parameters" | "spec
   const results = remarks.filter(isResult);
   const rules = [...propertyRules(input), ...ownRules(results)];
   const failsOnlyByDoubt =
-    failingNotes(run.doubts).length > 0 && !remarks.some(({ kind }) => kind === "error");
+    failingDoubts(run.doubts).length > 0 && !remarks.some(({ kind }) => kind === "error");
   const notified = remarks.filter((remark) => remark.kind === "error" || !isResult(remark));
   return {
     $schema: SARIF_SCHEMA,

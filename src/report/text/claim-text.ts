@@ -3,8 +3,8 @@
 import { listed, plural } from "../../base/text/layout.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { type Conclusion, conclusionOf } from "../conclusion.ts";
-import { searchRemarks } from "../doubts.ts";
-import { acceptingInWords } from "../notes.ts";
+import { acceptingInWords } from "../doubts.ts";
+import { searchRemarks } from "../doubts-of-check.ts";
 import type { Advice, Expected, RunInfo } from "../run-info.ts";
 import {
   assumptionsInWords,

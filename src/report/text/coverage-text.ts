@@ -4,7 +4,7 @@ import { grouped, listed, plural } from "../../base/text/layout.ts";
 import type { BoundResult, PropertyResult, SearchResult } from "../../search/result.ts";
 import { assumedOfShortcuts, hideNothing, quoted } from "../assumptions.ts";
 import { type Conclusion, conclusionOf } from "../conclusion.ts";
-import { neverEnabledOf } from "../doubts.ts";
+import { neverEnabledOf } from "../doubts-of-check.ts";
 import { dependencyText, isLeftOut, type RunInfo, reduceOption, unsoundShortcut } from "../run-info.ts";
 import type { Shortcuts } from "../shortcuts.ts";
 

@@ -4,11 +4,11 @@ import { bytes, duration, grouped, plural } from "../../base/text/layout.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { conclusionOf } from "../conclusion.ts";
 import { setsInWords } from "../counts.ts";
-import { notesInWords } from "../notes.ts";
+import { doubtsInWords } from "../doubts.ts";
 import { type Expected, type RunInfo, usersCommand } from "../run-info.ts";
 import { adviceInWords, claimParagraphs } from "./claim-text.ts";
+import { doubtLines } from "./doubts-text.ts";
 import { labelled, type Paragraph, type ReportLabel } from "./labels.ts";
-import { noteLines } from "./notes-text.ts";
 import { sizeInWords } from "./size-text.ts";
 import { sizeRowLines } from "./sizes-text.ts";
 import { causeLines, type TextOptions } from "./trace-text.ts";
@@ -47,7 +47,7 @@ export function summaryLines(
     ...row("Next", adviceInWords(next.slice(0, nextMax))),
     ...row("Command", !isPass || expected?.met === false ? [{ code: usersCommand(run) }] : []),
     ...row("Debug", run.debugCommand === undefined ? [] : [{ code: run.debugCommand }]),
-    ...noteLines(run.doubts ?? {}, options, notesInWords(run.doubts, compact)),
+    ...doubtLines(run.doubts ?? {}, options, doubtsInWords(run.doubts, compact)),
     ...explained.flatMap((one) => causeLines(one, run, options)),
     ...row("Verdict", claim.verdict).map(colour),
   ];

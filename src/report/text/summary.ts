@@ -6,7 +6,7 @@
 import { groups } from "../../base/maps.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { conclusionOf } from "../conclusion.ts";
-import { type NoteLine, notesInWords, notesWithFailure } from "../notes.ts";
+import { type DoubtLine, doubtsInWords, doubtsWithFailure } from "../doubts.ts";
 import { leadOf, type ResultKind, type SummaryLine, withoutParagraph } from "../outcome.ts";
 import type { Expected, RunInfo } from "../run-info.ts";
 import { claimParagraphs, measurementsInWords } from "./claim-text.ts";
@@ -31,7 +31,10 @@ export function outcomeOf({ run, result, replay }: Concluded): ResultKind {
 /** Returns the lines in the terminal's order, without counts, times and advice. */
 export function summaryOf({ run, result, expected, replay }: Concluded): SummaryLine[] {
   if (replay !== undefined)
-    return [...replayLines(run, replay, result.violations[0]), ...noteSummary(notesWithFailure(run.doubts))];
+    return [
+      ...replayLines(run, replay, result.violations[0]),
+      ...doubtSummary(doubtsWithFailure(run.doubts)),
+    ];
   const claim = claimParagraphs(run, result, expected, true);
   const measurements = new Set<Paragraph>(measurementsInWords(result));
   return [
@@ -44,12 +47,12 @@ export function summaryOf({ run, result, expected, replay }: Concluded): Summary
       "Search",
       claim.search.filter((one) => !measurements.has(one)),
     ),
-    noteSummary(notesInWords(run.doubts, true)),
+    doubtSummary(doubtsInWords(run.doubts, true)),
     lineOf("Verdict", claim.verdict),
   ].flat();
 }
 
-export function noteSummary(lines: readonly NoteLine[]): SummaryLine[] {
+export function doubtSummary(lines: readonly DoubtLine[]): SummaryLine[] {
   return groups(lines, ({ label }) => label).map((same) => ({
     label: same[0].label,
     text: same.map(({ text }) => text),

@@ -6,7 +6,6 @@ import { logLine } from "../../base/text/printable.ts";
 import {
   type Itf,
   type ItfState,
-  type LassoLoop,
   meaningOf,
   type TraceStep,
   type Violation,
@@ -20,7 +19,7 @@ import {
   staysInNetwork,
 } from "../changes.ts";
 import { format, listItems, MESSAGE_WORDS, mapEntries, ownerText, setMembers } from "../itf.ts";
-import { afterLast, fairRows, loopText, NO_FAIR_ACTION, repeats } from "../lasso.ts";
+import { afterLast, loopText, repeats } from "../lasso.ts";
 import { deliveryText, isOfView } from "../library.ts";
 import { nodeTables } from "../node-table.ts";
 import { inNotation, library, notation } from "../notation.ts";
@@ -34,6 +33,7 @@ import { labelled } from "./labels.ts";
 import { nodeTableLines } from "./node-table-text.ts";
 import { readRows } from "./read-rows.ts";
 import { stackLines } from "./stack-text.ts";
+import { stallLines } from "./stall-text.ts";
 import type { Paint } from "./style.ts";
 import { conjunctRows, narrowRow, stepDetails } from "./tla-rows.ts";
 import { ORIGIN_IN_WORDS, type TraceOrigin } from "./trace-origin.ts";
@@ -431,11 +431,7 @@ function failureValueLines(violation: Violation, run: TracedModel, options: Text
   const { paint, width } = options;
   const lastState = (): string[] => stateLines(trace.at(-1)!.state, run, width, "  ");
   if (ending !== undefined) {
-    const whyFair = whyFairLines(ending, options);
-    const last = trace.length - 1;
-    // The trace itself shows the initial state in full.
-    if (last === 0 || repeats(ending, last)) return whyFair;
-    return [paint.strong("The system may stop in this state:"), ...lastState(), "", ...whyFair];
+    return stallLines(violation, lastState, options);
   }
   const isAction = kind === "assertion" || kind === "action-error";
   if (kind === "no-progress") return [paint.strong("The fair runs began in this state:"), ...lastState()];
@@ -490,11 +486,4 @@ function timelineLines({ trace, property }: Violation, { paint, width }: TextOpt
   const head = ["", fits ? steps.map((step) => String(step).padEnd(cell)).join("") : "steps", ""];
   const lines = columns([head, ...rows], "", width, width);
   return [paint.strong("The operations of the clients, by step:"), ...lines];
-}
-
-/** Lists the fair actions, and why the lasso is fair to each. */
-function whyFairLines(ending: LassoLoop, { paint, width }: TextOptions): string[] {
-  const rows = fairRows(ending).map(({ who, why }) => [who, why]);
-  if (rows.length > 0) return [paint.strong("Why this behaviour is fair:"), ...columns(rows, "  ", width)];
-  return hang("", `Why this behaviour is fair: ${NO_FAIR_ACTION}.`, width);
 }

@@ -7,9 +7,9 @@ import type { LibraryFinding } from "../../search/methods/simulation-result.ts";
 import type { PropertyResult, SearchResult } from "../../search/result.ts";
 import { assumedInWords, switchedOffInWords } from "../assumptions.ts";
 import { type ConclusionKind, conclusionOf, lacksTemporal, onlyAssumes } from "../conclusion.ts";
+import { failingDoubts } from "../doubts.ts";
 import { formerModelInWords } from "../former-model.ts";
 import { isTemporal, loopText } from "../lasso.ts";
-import { failingNotes } from "../notes.ts";
 import { isLeftOut, REFINES, type RunInfo, reduceOption } from "../run-info.ts";
 import { oneOfEachGroup } from "../shortcuts.ts";
 import { causesInWords } from "./findings.ts";
@@ -204,7 +204,7 @@ function holdsInWords(isBounded: boolean, run: RunInfo, result: SearchResult): s
 }
 
 function inDoubtInWords({ doubts }: RunInfo, { verdict }: SearchResult): string {
-  const { length } = failingNotes(doubts);
+  const { length } = failingDoubts(doubts);
   const within = verdict === "holds-within" ? " within the listed bounds" : "";
   return `IN DOUBT: no violation was found${within}, but ${plural(length, "doubt")} ${length === 1 ? "fails" : "fail"} the check.`;
 }

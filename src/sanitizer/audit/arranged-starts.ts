@@ -2,13 +2,13 @@
 
 import { renamed, startsOf, swapOf } from "../../engine/step/starts.ts";
 import { type Parts, Stepper } from "../../engine/step/stepper.ts";
+import { raiseDoubt } from "../../spec/doubts.ts";
 import { otherOrder } from "../../spec/model/arrange.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { note } from "../../spec/notes.ts";
 import { type IdSet, membersOf, PERMUTED_MAX, permutationsOf } from "../../spec/values/ids.ts";
 
 /**
- * Makes a note if another order gives a new initial state, because the spec also singles out an id in another way.
+ * Makes a doubt if another order gives a new initial state, because the spec also singles out an id in another way.
  * That is no error, because the spec may mean the first id of the order.
  */
 export function auditArrangement(model: Model): void {
@@ -17,7 +17,7 @@ export function auditArrangement(model: Model): void {
   const starts = stepper.declaredStates();
   for (const set of model.arrangedSets)
     if (set.size > 1 && !followsOrder(stepper, starts, set) && !coversAllOrders(stepper, starts, set))
-      note(
+      raiseDoubt(
         "arrange-pick",
         set.name,
         `The spec calls arrange() for ${set.name}, and also picks one of these ids in another way, such as first() or [0], so other combinations are missed. Take that id from the result of arrange(), or return a state for each id`,

@@ -1,13 +1,13 @@
 /**
- * Makes a note for a comparison that confuses `null` with `undefined` (lint/absent.ts). Correct code can look the same,
+ * Makes a doubt for a comparison that confuses `null` with `undefined` (lint/absent.ts). Correct code can look the same,
  * so nothing is refused. Each hook returns its first argument.
  */
-import { note } from "../../spec/notes.ts";
+import { raiseDoubt } from "../../spec/doubts.ts";
 
 /** Wraps a field or variable that is compared with `undefined`. */
 export function notNull(given: unknown, name: string): unknown {
   if (given === null)
-    note(
+    raiseDoubt(
       "absent",
       name,
       `${name} is compared with undefined, but its value is null, which differs from undefined; did you mean null?`,
@@ -18,7 +18,7 @@ export function notNull(given: unknown, name: string): unknown {
 /** Wraps the result of a method such as `find`, if it is compared with `null`. */
 export function notUndefined(given: unknown, name: string): unknown {
   if (given === undefined)
-    note(
+    raiseDoubt(
       "absent",
       name,
       `the result of ${name}() is compared with null, but it is undefined if nothing is found; did you mean undefined?`,

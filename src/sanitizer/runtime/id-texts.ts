@@ -1,5 +1,5 @@
 /** Keeps a spec from mixing up the name and the number of an ordered id (lint/id-texts.ts). */
-import { note } from "../../spec/notes.ts";
+import { raiseDoubt } from "../../spec/doubts.ts";
 import { OrderedId } from "../../spec/values/ids.ts";
 
 /** Gets the result of a `sort()` without a comparator. Puts an array of ordered ids in the order of `<`, as List does. */
@@ -15,7 +15,7 @@ export function sorted(result: unknown): unknown {
  */
 export function joined(operand: unknown, names: readonly string[] | null): unknown {
   if (operand instanceof OrderedId && (names === null || names.includes(operand.name)))
-    note(
+    raiseDoubt(
       "id-text",
       operand.set,
       `The spec joins the id ${operand.name} to a string with +, which gives its number, ${operand.number}, but a template or literal with the same text has a name there; write .name or .number after the id`,

@@ -6,7 +6,7 @@
 import type { PartStore } from "../../engine/parts/part-store.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
-import { note } from "../../spec/notes.ts";
+import { raiseDoubt } from "../../spec/doubts.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Addressed } from "../../spec/state/variables.ts";
 import type { WorkerContext } from "../context.ts";
@@ -38,7 +38,7 @@ export function noteMissingSenders(context: WorkerContext): void {
   for (const [bit, network] of watched(context).entries()) {
     if ((control[AUDIT.askedBySender] & (1 << bit)) === 0 || !lacksSenders(engine.parts, network)) continue;
     const { name, owners, place } = network;
-    note(
+    raiseDoubt(
       "sender",
       name,
       `The spec asks for one sender's messages on ${name}, as in s.mailbox(${name}, to, from), but no message there has a ${owners[0].name} in its field "from", so the answer is always empty. Set "from" in the messages, or omit the third argument`,

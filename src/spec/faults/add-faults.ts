@@ -13,7 +13,7 @@ import { Environment, type FaultContext } from "./environment.ts";
 import { STANDARD_FAULT_NAMES, STANDARD_FAULTS, type StandardFaultName } from "./index.ts";
 import { Outages } from "./outages.ts";
 import { declaresPersistence } from "./restart.ts";
-import { notesOfScope } from "./skipped.ts";
+import { doubtsOfScope } from "./skipped.ts";
 import { addTransport } from "./transport.ts";
 
 export type FaultBudgets = Readonly<Partial<Record<StandardFaultName, FaultAmount>>>;
@@ -51,7 +51,7 @@ export function addFaults(model: Declarations, spec: string, budgets: FaultBudge
       model.building.forgets = true;
   }
   const on = names.filter((name) => asLimit(budgets[name] ?? 0) > 0);
-  if (model.building.faults === null) model.notes.push(...notesOfScope(model, nodes!, on));
+  if (model.building.faults === null) model.notes.push(...doubtsOfScope(model, nodes!, on));
   setFaults(model, nodes!, budgets);
 }
 

@@ -4,8 +4,8 @@
  * node's data, and this file changes its status, because a spec cannot write the variables of the Environment.
  */
 import { isNear } from "../did-you-mean.ts";
+import { type Doubt, raiseDoubt } from "../doubts.ts";
 import type { ActionDefinition } from "../model/definitions.ts";
-import { type Note, note } from "../notes.ts";
 import { type Outcome, State } from "../state/state.ts";
 import type { Id } from "../values/ids.ts";
 import type { Environment } from "./environment.ts";
@@ -64,20 +64,20 @@ export function faultOfOutcome(action: ActionDefinition, outcome: State): FaultK
   return kind ?? action.fault;
 }
 
-/** A spec in JavaScript may label an outcome with a word of its own. So only a typo gets a note. */
+/** A spec in JavaScript may label an outcome with a word of its own. So only a typo gets a doubt. */
 function noteMisspeltKind({ name, location }: ActionDefinition, kind: string): void {
   const word = kind.toLowerCase();
   const meant = Object.keys(FAULT_KINDS).find((known) => known === word || isNear(word, known));
   if (meant === undefined) return;
   const message = `Action ${name} calls asFault("${kind}"), but there is no such kind of fault. If you meant "${meant}", correct the name`;
-  note("misspelt", kind, message, location);
+  raiseDoubt("misspelt", kind, message, location);
 }
 
 /** Notes a restart without a node among its arguments, if it changes a crashed node. That node stays down. */
 export function noteUnnamedRestart(action: ActionDefinition, next: State, environment: Environment): void {
   for (const { kind, slot } of State.operationsOf(next))
     if (kind.role === "perNode" && environment.isDown(next, kind.ownerIds(slot)[0]))
-      note(
+      raiseDoubt(
         "restart",
         action.name,
         `Action ${action.name} is a restart and changes ${kind.name} of a node that is down, but does not say which nodes restart, so that node stays down. Make the nodes a parameter, such as { i: nodes } or { all: [nodes.toSet()] }. If the node should stay down, add the action option { by: null }`,
@@ -92,7 +92,7 @@ export function noteUnnamedRestart(action: ActionDefinition, next: State, enviro
 export function noteRestartAsOutcome({ name, location }: ActionDefinition, states: readonly State[]): void {
   const kinds = states.map(State.faultOf);
   if (kinds.length > 0 && kinds.every(isRestart))
-    note(
+    raiseDoubt(
       "restart",
       name,
       `In some state, action ${name} marks every outcome with asFault("${kinds[0]}"), but a crash disables the action, so it brings no crashed node back. If only a running node may take the step, test isDown() of m.faults() first. Otherwise move the restart to an action with the option { fault: "${kinds[0]}" }`,
@@ -108,8 +108,8 @@ function isNamedLikeRestart({ name, fault }: ActionDefinition): boolean {
   return /reboot/i.test(name) || (/restart/i.test(name) && !NO_NODE.test(name));
 }
 
-/** Returns a note for each action that is named like the restart of a node, but cannot end a crash. */
-export function notesOfRestarts({ down, context }: Environment): Note[] {
+/** Returns a doubt for each action that is named like the restart of a node, but cannot end a crash. */
+export function doubtsOfRestarts({ down, context }: Environment): Doubt[] {
   if (down === null) return [];
   return context.actions
     .filter((action) => action.receive === null && isNamedLikeRestart(action))

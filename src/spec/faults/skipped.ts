@@ -1,21 +1,21 @@
 /** Notes the parts of a model that a fault of `--faults` skips. A spec that calls `m.faults()` has chosen that scope. */
 import { firstByKey } from "../../base/maps.ts";
+import type { Doubt } from "../doubts.ts";
 import type { Declarations } from "../model/declarations.ts";
-import type { Note } from "../notes.ts";
 import type { IdSet } from "../values/ids.ts";
 import { STANDARD_FAULTS, type StandardFaultName } from "./index.ts";
 import { declaresPersistence } from "./restart.ts";
 
 /** `faults` are those that are on, and `nodes` is the set that dscheck has chosen for them. */
-export function notesOfScope(
+export function doubtsOfScope(
   model: Declarations,
   nodes: IdSet,
   faults: readonly StandardFaultName[],
-): Note[] {
+): Doubt[] {
   return [...skippedIds(model, nodes, faults), ...skippedNetworks(model, nodes, faults)];
 }
 
-function skippedIds({ building }: Declarations, nodes: IdSet, faults: readonly StandardFaultName[]): Note[] {
+function skippedIds({ building }: Declarations, nodes: IdSet, faults: readonly StandardFaultName[]): Doubt[] {
   const fault = faults.find((name) => ["memory", "disk"].includes(STANDARD_FAULTS[name].changes));
   if (fault === undefined) return [];
   const skipped = building.owned
@@ -34,7 +34,7 @@ function skippedNetworks(
   { variables }: Declarations,
   nodes: IdSet,
   faults: readonly StandardFaultName[],
-): Note[] {
+): Doubt[] {
   if (!faults.includes("disconnect") || faults.includes("loss")) return [];
   return variables
     .filter(({ role, rules }) => role === "mailbox" && rules!.lossless === null)

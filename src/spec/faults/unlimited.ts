@@ -4,9 +4,9 @@
  */
 
 import { callSite, type SourceLocation } from "../call-site.ts";
+import { type Doubt, raiseDoubt } from "../doubts.ts";
 import type { Declarations } from "../model/declarations.ts";
 import type { PropertyDefinition } from "../model/definitions.ts";
-import { type Note, note } from "../notes.ts";
 import { computesWith, placeOfWord } from "../source-facts.ts";
 import { StateVariable } from "../state/state-variable.ts";
 import type { Budget } from "../state/variables.ts";
@@ -40,12 +40,12 @@ export function checkUnlimited({ driverHooks, unlimitedBudgets: [first] }: Decla
     );
 }
 
-/** Returns a note for each unlimited fault with whose amount the spec at `spec` computes (sanitizer/lint/fault-amounts.ts). */
-export function notesOfAmounts(
+/** Returns a doubt for each unlimited fault with whose amount the spec at `spec` computes (sanitizer/lint/fault-amounts.ts). */
+export function doubtsOfAmounts(
   { unlimitedBudgets }: Declarations,
   parameters: Readonly<Record<string, unknown>>,
   spec: SourceLocation | null,
-): Note[] {
+): Doubt[] {
   const given = Object.keys(parameters).filter((name) => parameters[name] === UNLIMITED);
   return [...new Set([...given, ...unlimitedBudgets.map(({ name }) => name)])]
     .map((name) => ({
@@ -66,7 +66,7 @@ export function noteExemptFaults(model: Declarations, { name, location }: Proper
     model.appliedFaults.every((fault) => fault.name !== budget.name),
   );
   if (own === undefined) return;
-  note(
+  raiseDoubt(
     "any",
     name,
     `Step property ${name} fails if nothing changes. A step that only spends the unlimited budget ${own.name} changes nothing, and is exempt; also check with a number of faults`,

@@ -6,8 +6,9 @@
  * - `first()` and the like must not single out an id. sanitizer/audit/arranged-starts.ts tests that.
  * - The steps of `m.startAfter` name ids, so the stepper takes them from every order.
  */
+
+import { raiseDoubt } from "../doubts.ts";
 import { RuleError } from "../errors.ts";
-import { note } from "../notes.ts";
 import { Scoped } from "../scoped.ts";
 import type { Outcome, State } from "../state/state.ts";
 import { type Id, type IdSet, indexOfId, isId, membersOf } from "../values/ids.ts";
@@ -104,7 +105,7 @@ export class Arrangements {
 
 /** This is no error, because the two calls may build separate states or be meant to agree. */
 function noteRepetition({ set }: Id): void {
-  note(
+  raiseDoubt(
     "arrange",
     set,
     `The spec calls arrange() twice for ${set}, but both calls give the same order, so states with different orders are missed. For one order, call it once and reuse the result. For independent orders, declare ${set} with m.orderedIds() and use permutations()`,

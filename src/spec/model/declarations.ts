@@ -1,12 +1,12 @@
 /** The data of a Model. The package's types omit the members that are marked internal, but keep those that a release had. */
 
+import type { Doubt } from "../doubts.ts";
 import { RuleError } from "../errors.ts";
 import type { AppliedFault } from "../faults/applied.ts";
 import type { Clocks, Environment, OwnVariable } from "../faults/environment.ts";
 import type { StandardFaultName } from "../faults/index.ts";
 import { kindOf } from "../faults/kinds.ts";
 import type { Outages } from "../faults/outages.ts";
-import type { Note } from "../notes.ts";
 import { Scoped } from "../scoped.ts";
 import { isByName, type PropertySelection, selectedAmong } from "../selection.ts";
 import type { IgnoreOff } from "../state/ignoring.ts";
@@ -94,10 +94,10 @@ export class Declarations {
   readonly formerModels = new Set<string>();
   /** The claims of `m.assume()`. @internal */
   readonly assumed: string[] = [];
-  /** The notes that follow from the declarations alone, such as those of `m.note()`. @internal */
-  readonly notes: Note[] = [];
-  /** The notes of `m.noteIfUnused()`. @internal */
-  readonly notesIfUnused: Note[] = [];
+  /** The doubts that follow from the declarations alone, such as those of `m.note()`. @internal */
+  readonly notes: Doubt[] = [];
+  /** The doubts of `m.noteIfUnused()`. @internal */
+  readonly notesIfUnused: Doubt[] = [];
   /** Only for the engine. */
   readonly constraints: PredicateDefinition[] = [];
   /** Only for the engine. */

@@ -1,5 +1,5 @@
 /** The types of `m.implementation`, which makes a real library's nodes the nodes of a spec. src/real-code/driver implements it. */
-import type { Note } from "../notes.ts";
+import type { Doubt } from "../doubts.ts";
 import type { Operation } from "../state/made.ts";
 import type { State, StateView } from "../state/state.ts";
 import type { Network } from "../state/variables.ts";
@@ -195,8 +195,8 @@ export interface DriverHooks {
   readonly inputs: readonly string[];
   /** The names of the crashes that NoCrash accepts. Only a search that cannot say "holds" may add any. */
   readonly reportedCrashes: Set<string>;
-  /** Returns the notes that need all declarations of the model. */
-  notes(): Note[];
+  /** Returns the doubts that need all declarations of the model. */
+  notes(): Doubt[];
   /** Lets the workers share the library's steps. The first worker must call this before any other does. */
   beginSearch(
     checkpoint: { readonly directory: string; readonly resume: boolean } | undefined,

@@ -47,7 +47,7 @@ import {
   isNetwork,
   switchIgnoreOff,
 } from "./declare-actions.ts";
-import { addAcceptance, addAssumption, addNote, addNoteIfUnused } from "./declare-notes.ts";
+import { addAcceptance, addAssumption, addNote, addNoteIfUnused } from "./declare-doubts.ts";
 import * as variables from "./declare-variables.ts";
 import { checkDeclaration } from "./declared.ts";
 import type { Strength } from "./definitions.ts";

@@ -5,7 +5,7 @@ import { didYouMean } from "../did-you-mean.ts";
 import { SpecError } from "../errors.ts";
 import { declareFaults, isLeftOut } from "../faults/add-faults.ts";
 import { kindOf } from "../faults/kinds.ts";
-import { notesOfRestarts } from "../faults/own-faults.ts";
+import { doubtsOfRestarts } from "../faults/own-faults.ts";
 import { checkUnlimited } from "../faults/unlimited.ts";
 import { checkUnlimitedRounds } from "../rounds.ts";
 import type { StateVariable } from "../state/state-variable.ts";
@@ -28,7 +28,7 @@ export function seal(model: Declarations): void {
   declareFaults(model);
   checkUnlimited(model);
   checkUnlimitedRounds(model);
-  if (building.faults !== null) model.notes.push(...notesOfRestarts(building.faults.environment));
+  if (building.faults !== null) model.notes.push(...doubtsOfRestarts(building.faults.environment));
   if (model.driverHooks !== null) model.notes.push(...model.driverHooks.notes());
   for (const rule of model.ignores)
     rule.network.ignoring = {

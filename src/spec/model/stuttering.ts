@@ -3,10 +3,11 @@
  *
  * Such a step can be a read whose result must be right, or an action's way to say that it has nothing to do. The two
  * look alike, and a property such as "the counter grows" rightly ignores the second. So a failure there is a violation
- * only if the spec says so with the option `stuttering`, or if the action can do nothing else. Otherwise it is a note.
+ * only if the spec says so with the option `stuttering`, or if the action can do nothing else. Otherwise it is a doubt.
  */
+
+import { raiseDoubt } from "../doubts.ts";
 import { orFailedAssertion, takeSpecError } from "../errors.ts";
-import { note } from "../notes.ts";
 import {
   askingTree,
   methodCallOf,
@@ -62,7 +63,7 @@ function outcomesOf(result: SyntaxNode): SyntaxNode[] {
   }
 }
 
-/** Makes a note unless `test` returns true. It hides every error, because the test need not expect this step. */
+/** Makes a doubt unless `test` returns true. It hides every error, because the test need not expect this step. */
 export function noteUnless(
   test: () => boolean,
   { name, location }: PropertyDefinition,
@@ -75,7 +76,7 @@ export function noteUnless(
     // An error counts as a failure.
   }
   if (takeSpecError() === null && holds) return;
-  note(
+  raiseDoubt(
     "stuttering",
     name,
     `Step property ${name} fails on a step of ${action} that changes nothing, and such steps are exempt. To check them, add the option { stuttering: true }; if they may fail, add { stuttering: false }`,

@@ -2,7 +2,7 @@
  * Implements `m.hides`. A thread records that a property has read a field that a shortcut changes, and
  * check/shortcuts/testing-search.ts then repeats the check without that shortcut.
  */
-import { type Observation, observe } from "../notes.ts";
+import { type Observation, observe } from "../doubts.ts";
 import type { StateVariable } from "../state/state-variable.ts";
 
 /** The fields of a variable that a shortcut changes. It also changes every other variable. */

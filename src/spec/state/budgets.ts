@@ -1,7 +1,8 @@
 /** The calls `s.spend` and `s.left`, and `s.within` on a lifted bound. */
+
+import { liftedTestIn, observeUse, runningFunction } from "../doubts.ts";
 import { RuleError } from "../errors.ts";
 import { UNLIMITED } from "../faults/amounts.ts";
-import { liftedTestIn, observeUse, runningFunction } from "../notes.ts";
 import { Scoped } from "../scoped.ts";
 import { show } from "../values/show.ts";
 import { expectRole, type Role, type StateVariable } from "./state-variable.ts";

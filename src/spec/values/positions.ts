@@ -1,5 +1,5 @@
 /** Decides whether a callback of a set of ids also gets each item's position, as the callback of an array would. */
-import { note } from "../notes.ts";
+import { raiseDoubt } from "../doubts.ts";
 import { extraParameterOf } from "../signatures.ts";
 
 /** The array methods that a set of ids inherits, with the number of arguments that precede the position. */
@@ -44,7 +44,7 @@ export function withoutUnwantedPosition(
 /** A function without a name is written for this one call, so its author means the position. */
 function noteReplaced({ name }: (...given: never[]) => unknown): void {
   if (name === "") return;
-  note(
+  raiseDoubt(
     "position",
     name,
     `A set of ids passes each member's position to an optional parameter of the function ${name}. To omit the position, wrap the function, as in (i) => f(i); to use it, write (i, position) => f(i, position)`,

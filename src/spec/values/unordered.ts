@@ -14,8 +14,8 @@
 import { Map as ImmutableMap, Set as ImmutableSet, is, isSet } from "immutable";
 import { specScope } from "../../base/spec-scope.ts";
 import { unboundText } from "../bound-methods.ts";
+import { raiseDoubt } from "../doubts.ts";
 import { RuleError } from "../errors.ts";
-import { note } from "../notes.ts";
 import { askingTree, isFunction, nodesOf, resultsOf } from "../syntax-tree.ts";
 import { deferred } from "./deferred.ts";
 import { mustTestAll } from "./early-stops.ts";
@@ -86,7 +86,7 @@ function behind<T>(all: Unordered<T>): Unordered<T> {
  * A set of ids, or the result of its `filter`, `map`, `others` or `subsets`.
  *
  * A callback gets only the member, so `nodes.some(isAbove)` keeps the default in `(i, limit = 1) => ...`. A second parameter
- * without a default gets the member's position. Ordered ids always pass the position, as an array does; a note says if it
+ * without a default gets the member's position. Ordered ids always pass the position, as an array does; a doubt says if it
  * replaces a default.
  */
 export class Unordered<T> extends Array<T> {
@@ -407,7 +407,7 @@ export function haveSameIds(a: unknown, b: unknown): boolean {
   const theirs = Unordered.itemsOf(b as Unordered<unknown>);
   if (theirs.length !== ids.length || !ids.every((id) => theirs.includes(id))) return false;
   if (ids.every((id, at) => id === theirs[at])) return true;
-  note(
+  raiseDoubt(
     "comparison",
     "id-order",
     "The spec compares two arrays that have the same ids in different orders, and so are not equal; convert both with toSet() to ignore the order, or with List() to compare it",
@@ -427,7 +427,7 @@ export function areOneSubset(a: unknown, b: unknown): boolean {
 function noteSequence(items: readonly unknown[], wanted: unknown, method: string): void {
   if (!Unordered.holdsIds(items[0]) || typeof wanted !== "object" || wanted === null) return;
   if (Symbol.iterator in wanted && !isSetLike(wanted) && items.every(Unordered.holdsIds))
-    note(
+    raiseDoubt(
       "comparison",
       "id-sets",
       `The spec calls ${method}() on sets of ids with an array or another collection that equals none of them; convert it with Set(...) of Immutable.js`,

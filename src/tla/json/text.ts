@@ -1,15 +1,15 @@
 /**
  * Writes values as JSON, as TLC does. Equal values can have different texts in TLC: an empty object from a file stays
  * `{}`, and ToJsonObject distinguishes a tuple from a function on 1..n. dscheck's states keep no such difference, so
- * the text follows from the value's TlcRepresentation. If the origin leaves it open, the check gets a note.
+ * the text follows from the value's TlcRepresentation. If the origin leaves it open, the check gets a doubt.
  * An empty sequence is then written as `[]`, and a sequence in ToJsonObject as a tuple. A key that TLC can print in
- * several ways, such as `1..2`, gets a note too.
+ * several ways, such as `1..2`, gets a doubt too.
  *
  * In output, a record keeps its written order, unless a constant defines it. Other keys are in TLC's order of strings.
  */
 
 import { specScope } from "../../base/spec-scope.ts";
-import { note } from "../../spec/notes.ts";
+import { raiseDoubt } from "../../spec/doubts.ts";
 import type { Host, PlacedOrigin, TlcRepresentation } from "../library/native.ts";
 import { hasOpenPart } from "../library/to-string.ts";
 import { positionOf } from "../values/functions.ts";
@@ -20,7 +20,7 @@ import { UNKNOWN } from "./origin.ts";
 /** The value of `{}` in a file. It equals `<<>>`, and keeps its identity only until it is stored in a state or set. */
 export const EMPTY_OBJECT = specScope.object(() => new Mapping(null, []));
 
-/** The messages of the notes, by their names. */
+/** The messages of the doubts, by their names. */
 const OPEN_TEXTS = {
   empty:
     "the JSON text of <<>> may differ from TLC's. dscheck assumes [], but TLC gives {} if the value was an empty object in a JSON file. Convert the file's data directly, or write s \\o <<>> for a sequence s",
@@ -81,11 +81,11 @@ export class JsonWriter {
     return isObject && this.#isOutput ? "{}" : "[]";
   }
 
-  /** The note names no action. Actions share cached expressions, so the name would depend on the workers. */
+  /** The doubt names no action. Actions share cached expressions, so the name would depend on the workers. */
   #noteOpen(name: keyof typeof OPEN_TEXTS): void {
     if (this.#isOutput)
-      note("json-output", name, `in printed or written output, ${OPEN_TEXTS[name]}`, this.#place);
-    else note("json-text", name, OPEN_TEXTS[name], this.#place);
+      raiseDoubt("json-output", name, `in printed or written output, ${OPEN_TEXTS[name]}`, this.#place);
+    else raiseDoubt("json-text", name, OPEN_TEXTS[name], this.#place);
   }
 }
 

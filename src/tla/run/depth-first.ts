@@ -5,7 +5,7 @@
  * therefore repeated breadth-first if an action or a property reads the diameter, or if a constraint reads it and rejects
  * a state. A read through a register counts too.
  */
-import { note } from "../../spec/notes.ts";
+import { raiseDoubt } from "../../spec/doubts.ts";
 import { type Program, searchedIn } from "../program.ts";
 import { type OrderDependence, useOf } from "../terms/effects.ts";
 import { type Term, termsOutside } from "../terms/term.ts";
@@ -20,22 +20,22 @@ interface DepthFirstFacts {
 }
 
 /** An operator through which a bound may have cut off states that are within the bound. */
-interface Doubt {
+interface Uncertainty {
   readonly use: NonNullable<OrderDependence>;
   readonly reason: string;
   readonly remedy: string;
 }
 
-/** Decides whether a depth-first search must be repeated breadth-first, and adds a note if so. */
+/** Decides whether a depth-first search must be repeated breadth-first, and adds a doubt if so. */
 export function mustRepeatByLevels(program: Program, observed: DepthFirstFacts): boolean {
-  const doubt = doubtAbout(program, observed);
+  const doubt = uncertaintyAbout(program, observed);
   if (doubt === null) return false;
   const { use, reason, remedy } = doubt;
   const files = useOf(searchedIn(program), ["write"], true)
     ? " Only the first search wrote files, and the second search could read them."
     : "";
   const message = `the search and its prints were repeated breadth-first. ${use.name} may have hidden a violation, because ${reason}.${files} To search only once, ${remedy}`;
-  note("depth-first", "repeated", message, use.location);
+  raiseDoubt("depth-first", "repeated", message, use.location);
   return true;
 }
 
@@ -48,7 +48,10 @@ function decidingIn(program: Program, cutting: DepthFirstFacts["cutting"]): Term
   return [...direct, ...writers].flatMap((one) => (one === null ? [] : "term" in one ? one.term : one));
 }
 
-function doubtAbout(program: Program, { cutting, hasShorterPath }: DepthFirstFacts): Doubt | null {
+function uncertaintyAbout(
+  program: Program,
+  { cutting, hasShorterPath }: DepthFirstFacts,
+): Uncertainty | null {
   const deciding = decidingIn(program, cutting);
   const diameter = diameterIn(program, deciding);
   if (diameter !== null)

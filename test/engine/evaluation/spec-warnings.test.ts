@@ -2,8 +2,8 @@
 import { describe, expect, test } from "vitest";
 import { specWarningsIn } from "../../../src/engine/evaluation/spec-warnings.ts";
 import { type Model, type ModelValue, type Network, type State, value } from "../../../src/index.ts";
+import { notesMade } from "../../support/doubts.ts";
 import { explore, modelOf } from "../../support/engine.ts";
-import { notesMade } from "../../support/notes.ts";
 
 type Node = ModelValue<"node">;
 

@@ -1,13 +1,13 @@
 /** Step properties on the stuttering steps of the actions that they see. */
 import { beforeEach, describe, expect, test } from "vitest";
 import type { Model, State, StateView } from "../../../src/index.ts";
+import { takeObservations } from "../../../src/spec/doubts.ts";
 import { onlyReads } from "../../../src/spec/model/stuttering.ts";
-import { takeObservations } from "../../../src/spec/notes.ts";
 import type { Id } from "../../../src/spec/values/ids.ts";
 import { ModelSystem } from "../../../src/walks/model-system.ts";
 import { exploreOnCluster } from "../../support/cluster.ts";
+import { notesMade } from "../../support/doubts.ts";
 import { type Explored, explore, modelOf, reusedMemory } from "../../support/engine.ts";
-import { notesMade } from "../../support/notes.ts";
 import { Reference } from "../../support/reference.ts";
 import { lasting, onDisk, resumed } from "../../support/resumption.ts";
 

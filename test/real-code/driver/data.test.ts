@@ -12,9 +12,9 @@ import { plainJson } from "../../../src/real-code/driver/plain-json.ts";
 import { Driver, type DriverReply } from "../../../src/real-code/driver/protocol.ts";
 import { strayLineFailure } from "../../../src/real-code/driver/stray-line.ts";
 import { parseScript } from "../../../src/real-code/replay/script.ts";
+import { takeObservations } from "../../../src/spec/doubts.ts";
 import { assert, takeFailure } from "../../../src/spec/errors.ts";
 import type { InProcessDriver } from "../../../src/spec/model/implementation.ts";
-import { takeObservations } from "../../../src/spec/notes.ts";
 import { OrderedId } from "../../../src/spec/values/ids.ts";
 import { value } from "../../../src/spec/values/value.ts";
 

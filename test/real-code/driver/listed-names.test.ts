@@ -1,6 +1,6 @@
 /** The notes on misspelt names in the options `routine` and `direct`. */
 import { expect, test } from "vitest";
-import { notesOfListedNames } from "../../../src/real-code/driver/listed-names.ts";
+import { doubtsOfListedNames } from "../../../src/real-code/driver/listed-names.ts";
 import { modelOf } from "../../support/engine.ts";
 
 const model = modelOf((m) => {
@@ -16,6 +16,6 @@ test.each([
   [{ routine: ["Timeout"], direct: ["TermGrows", "Restart"] }, []],
   [{ routine: ["Start", "Heartbeat", "Write1", "Write2"], direct: ["CommitGrows"] }, []],
 ])("the notes on %j suggest %j", (lists, meant) => {
-  const messages = notesOfListedNames(model, lists, null).map(({ message }) => message);
+  const messages = doubtsOfListedNames(model, lists, null).map(({ message }) => message);
   expect(messages).toEqual(meant.map((name) => expect.stringContaining(`If you meant ${name},`)));
 });

@@ -2,8 +2,8 @@
 import { List, Set } from "immutable";
 import { describe, expect, test } from "vitest";
 import { same } from "../../../src/index.ts";
+import { takeObservations } from "../../../src/spec/doubts.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
-import { takeObservations } from "../../../src/spec/notes.ts";
 import type { State } from "../../../src/spec/state/state.ts";
 import type { Explored } from "../../support/engine.ts";
 import { ordinary } from "../agreement.ts";

@@ -3,7 +3,7 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { printable } from "../../../src/base/text/printable.ts";
-import { concluded } from "../../../src/check/notes/conclude.ts";
+import { concluded } from "../../../src/check/doubts/conclude.ts";
 import type { TraceMessage, Violation } from "../../../src/engine/step/trace.ts";
 import { githubReport } from "../../../src/report/formats/github.ts";
 import { junitDocument, junitReport } from "../../../src/report/formats/junit.ts";

@@ -7,7 +7,7 @@ import { RUNTIME } from "../../../src/sanitizer/lint/hooks.ts";
 import { ParsedModule } from "../../../src/sanitizer/lint/parsed-module.ts";
 import { applyRules } from "../../../src/sanitizer/lint/rule.ts";
 import * as runtime from "../../../src/sanitizer/runtime/absent.ts";
-import { notesMade } from "../../support/notes.ts";
+import { notesMade } from "../../support/doubts.ts";
 
 const DECLARATIONS = `
 const Server = Record({ votedFor: null });

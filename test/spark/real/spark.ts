@@ -6,8 +6,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { SearchOnce } from "../../../src/check/attempts/run-attempts.ts";
+import type { ReportedDoubt } from "../../../src/report/doubts.ts";
 import type { CheckReport } from "../../../src/report/formats/json.ts";
-import type { ReportedNote } from "../../../src/report/notes.ts";
 
 export const EXECUTORS = "local-cluster[2,1,1024]";
 
@@ -55,7 +55,7 @@ function lasting(report: CheckReport): Lasting {
 }
 
 /** Only a search in memory has all messages, and so can name a type that is never sent. */
-function withoutUnsentType(note: ReportedNote): ReportedNote {
+function withoutUnsentType(note: ReportedDoubt): ReportedDoubt {
   return { ...note, message: note.message.replace(/(is never enabled: no message) .*/, "$1") };
 }
 

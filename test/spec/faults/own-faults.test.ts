@@ -1,11 +1,11 @@
 /** Fault actions that a spec writes itself, at a node that has crashed. outside/ compares them with the built-in faults. */
 import { afterEach, expect, test } from "vitest";
 import type { Model, State } from "../../../src/index.ts";
+import { takeObservations } from "../../../src/spec/doubts.ts";
 import { takeSpecError } from "../../../src/spec/errors.ts";
-import { takeObservations } from "../../../src/spec/notes.ts";
 import type { Id } from "../../../src/spec/values/ids.ts";
+import { notesMade } from "../../support/doubts.ts";
 import { explore, modelOf } from "../../support/engine.ts";
-import { notesMade } from "../../support/notes.ts";
 
 afterEach(() => void takeSpecError());
 

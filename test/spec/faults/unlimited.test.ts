@@ -13,8 +13,8 @@ import {
 import { computesWith } from "../../../src/spec/source-facts.ts";
 import { agreed, ordinary } from "../../reduce/agreement.ts";
 import { lintText } from "../../sanitizer/lint/lint-text.ts";
+import { notesMade } from "../../support/doubts.ts";
 import { explore, modelOf } from "../../support/engine.ts";
-import { notesMade } from "../../support/notes.ts";
 
 type Node = ModelValue<"node">;
 const Server = Record({ heard: 0, isAwake: false });

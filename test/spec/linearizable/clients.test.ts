@@ -13,8 +13,8 @@ import {
 } from "../../../src/index.ts";
 import { eventText } from "../../../src/report/timeline.ts";
 import type { FaultBudgets } from "../../../src/spec/faults/add-faults.ts";
+import { notesMade } from "../../support/doubts.ts";
 import { type Explored, explore, modelOf } from "../../support/engine.ts";
-import { notesMade } from "../../support/notes.ts";
 import { Reference } from "../../support/reference.ts";
 
 const READ = { type: "read" } as const;

@@ -1,7 +1,7 @@
 /** `arrange` gives one order of interchangeable ids. These tests cover the specs for which one order is not enough. */
 import { expect, test } from "vitest";
+import { searchWithNotes } from "../../support/doubts.ts";
 import { bundledText } from "../../support/engine.ts";
-import { searchWithNotes } from "../../support/notes.ts";
 
 const TWICE = "calls arrange() twice for node, but both calls give the same order";
 const PICKS = "calls arrange() for node, and also picks one of these ids in another way";

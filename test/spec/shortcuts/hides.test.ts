@@ -2,7 +2,7 @@
 import type { Model, StateView } from "dscheck";
 import { Record } from "immutable";
 import { expect, test } from "vitest";
-import { takeObservations } from "../../../src/spec/notes.ts";
+import { takeObservations } from "../../../src/spec/doubts.ts";
 import { hiddenReadsIn } from "../../../src/spec/shortcuts/hidden-fields.ts";
 import { explore, modelOf } from "../../support/engine.ts";
 

@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 import { refiningSpec } from "../../../src/check/refinement/refining-spec.ts";
 import { defineRefinement, defineSpec, type Model } from "../../../src/index.ts";
 import type { Id } from "../../../src/spec/values/ids.ts";
+import { notesMade } from "../../support/doubts.ts";
 import { explore, modelOf } from "../../support/engine.ts";
-import { notesMade } from "../../support/notes.ts";
 
 function declarePings(m: Model, type = "Ping") {
   const nodes = m.scalarset("node", 2);

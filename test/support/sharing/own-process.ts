@@ -16,7 +16,7 @@ const SIGNS: readonly RegExp[] = [
   /\.\.\/src\/sanitizer\/(?:patches|runtime|outer-changes)/,
   /\/(?:begin-spec-thread|load-spec)\.ts"|\.\.\/dist\//,
   // These functions change a setting for the rest of the thread's life.
-  /\b(?:allowWrites|checkInThisProcess|limitLists|listenToNotes|useTemporaryRoot)\(/,
+  /\b(?:allowWrites|checkInThisProcess|limitLists|listenToDoubts|useTemporaryRoot)\(/,
 ];
 
 /** It imports from dist, but loads bundles only in other threads. */

@@ -5,7 +5,7 @@ import { hashOf } from "../../../check/load/content-hash.ts";
 import { inputText } from "../../../check/load/encoding.ts";
 import { sourcePlace } from "../../../check/load/source-map.ts";
 import { isTla } from "../../../check/options/tla-files.ts";
-import { ACCEPTED } from "../../../report/notes.ts";
+import { ACCEPTED } from "../../../report/doubts.ts";
 import { readPrinted } from "../../../sanitizer/printed.ts";
 import type { SourceLocation } from "../../../spec/model/definitions.ts";
 import type { Model } from "../../../spec/model/model.ts";

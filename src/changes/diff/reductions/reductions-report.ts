@@ -1,8 +1,8 @@
 /** The JSON document of `dscheck diff --reductions`, which compares a spec with and without its reductions. */
 
 import type { Violation, ViolationKind } from "../../../engine/step/trace.ts";
+import type { DoubtFields } from "../../../report/doubts.ts";
 import { type ReportedError, type ReportedStep, reportedStep } from "../../../report/formats/json.ts";
-import type { NoteFields } from "../../../report/notes.ts";
 import type { RunInfo } from "../../../report/run-info.ts";
 import type { PropertyVerdict, SearchResult } from "../../../search/result.ts";
 
@@ -72,7 +72,7 @@ interface ReportedSearch extends Omit<ComparedSearch, "losses"> {
 
 /** The JSON report of `dscheck diff --reductions`. `verdict` and `states` belong to the check with all shortcuts. */
 export interface ReductionsReport
-  extends NoteFields,
+  extends DoubtFields,
     Pick<RunInfo, "file" | "spec" | "parameters">,
     Pick<SearchResult, "verdict" | "states"> {
   /** The version of dscheck. */

@@ -11,8 +11,8 @@ import { shellWord } from "../../../base/os/shell.ts";
 import { withoutShortcut } from "../../../check/shortcuts/switch-off.ts";
 import type { Violation } from "../../../engine/step/trace.ts";
 import { conclusionOf, judgementOf } from "../../../report/conclusion.ts";
-import { isAbsence } from "../../../report/doubts.ts";
-import { failingNotes, type Note } from "../../../report/notes.ts";
+import { type Doubt, failingDoubts } from "../../../report/doubts.ts";
+import { isAbsence } from "../../../report/doubts-of-check.ts";
 import type { SearchResult } from "../../../search/result.ts";
 import { causeOf } from "./cause.ts";
 import { cutTrace, doubtsAbout } from "./doubt.ts";
@@ -74,8 +74,8 @@ interface Attributed {
 }
 
 export class RepairGrowth {
-  /** The notes of the repair's checks. */
-  readonly notes: Note[] = [];
+  /** The doubts of the repair's checks. */
+  readonly notes: Doubt[] = [];
   readonly #pair: BugAndRepair;
   readonly #size: SizeParameter;
   readonly #budgets: readonly BudgetParameter[];
@@ -331,7 +331,9 @@ export class RepairGrowth {
       repair,
     });
     // The lowering may leave an action or a premise unused. whyIdle judges the actions of the bug.
-    const failing = failingNotes(repair.run.doubts).filter((one) => !(isLowered(lowering) && isAbsence(one)));
+    const failing = failingDoubts(repair.run.doubts).filter(
+      (one) => !(isLowered(lowering) && isAbsence(one)),
+    );
     this.notes.push(...failing);
     const ofCommand = failing.length === 0 ? null : `its command fails because of the doubt ${failing[0].id}`;
     return {
@@ -394,7 +396,7 @@ export class RepairGrowth {
 /** The printed command accepts the doubts that do not count here. */
 function withDoubtsAllowed({ summary, run: { doubts = {} } }: CheckedSubject): RepairCheck {
   const byOption = (doubts.hiddenNotes ?? []).flatMap(({ by, reason }) => (reason === undefined ? by : []));
-  const words = [...failingNotes(doubts).map(({ id }) => id), ...byOption].map(
+  const words = [...failingDoubts(doubts).map(({ id }) => id), ...byOption].map(
     (id) => ` --allow-note ${shellWord(id)}`,
   );
   return { ...summary, command: summary.command && summary.command + words.join("") };

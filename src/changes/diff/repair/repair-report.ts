@@ -1,8 +1,8 @@
 /** The result of `--max-nodes`, and of `diff` with a known trace. Both check a bug and its repair in the same models. */
 
 import { isPassing } from "../../../report/conclusion.ts";
+import type { DoubtFields } from "../../../report/doubts.ts";
 import type { ReportedError } from "../../../report/formats/json.ts";
-import type { NoteFields } from "../../../report/notes.ts";
 import type { Verdict } from "../../../search/result.ts";
 
 /**
@@ -110,7 +110,7 @@ export interface RepairOutcome {
 }
 
 /** The JSON report of `dscheck diff` with `--max-nodes` or a known trace, and of `dscheck reproduce --max-nodes`. */
-export interface RepairReport extends RepairTable, RepairOutcome, NoteFields {
+export interface RepairReport extends RepairTable, RepairOutcome, DoubtFields {
   /** The version of dscheck. */
   readonly dscheck: string;
   /** While this is 1, fields may be added, but never change. */

@@ -12,7 +12,7 @@ import { parseKeys } from "../../../check/options/repeat-keys.ts";
 import type { Violation } from "../../../engine/step/trace.ts";
 import { stopTraits } from "../../../engine/stop.ts";
 import { judgementOf } from "../../../report/conclusion.ts";
-import { failingNotes } from "../../../report/notes.ts";
+import { failingDoubts } from "../../../report/doubts.ts";
 import { ANY } from "../../../spec/faults/amounts.ts";
 import { MODEL_OF } from "../../../spec/variants/former-models.ts";
 import type { RepairSearch } from "./repair-report.ts";
@@ -161,7 +161,7 @@ async function confirmed(
   if (!judgementOf(searched.result).isPass) return searched;
   const whole = await checkAsCommand(repair, changes);
   const saysLess = judgementOf(whole.result).isPass && whole.summary.isReduced;
-  return saysLess && failingNotes(whole.run.doubts).length === 0 ? searched : whole;
+  return saysLess && failingDoubts(whole.run.doubts).length === 0 ? searched : whole;
 }
 
 async function searchByAnyMethod(

@@ -5,8 +5,8 @@
 
 import { orElse, wrongOption } from "../../../base/errors.ts";
 import { judgementOf } from "../../../report/conclusion.ts";
+import { doubtFields, idOfDoubt } from "../../../report/doubts.ts";
 import type { ReportInput } from "../../../report/formats/report-input.ts";
-import { idOfNote, noteFields } from "../../../report/notes.ts";
 import { didYouMean } from "../../../spec/did-you-mean.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import type { Allowances } from "../config.ts";
@@ -65,7 +65,7 @@ const GAP_KINDS: readonly string[] = [...Object.values(KINDS), "no-property"];
 /** Returns the ids of the doubts that the check's `allow` names. */
 export function allowedGaps({ allow = {} }: CiCheck): string[] {
   return ALLOWANCES.flatMap((field) =>
-    (allow[field] ?? []).map((name) => idOfNote({ kind: KINDS[field], name })),
+    (allow[field] ?? []).map((name) => idOfDoubt({ kind: KINDS[field], name })),
   );
 }
 
@@ -76,7 +76,7 @@ export function coverageOf(check: CiCheck, input: ReportInput): Pick<CiRow, "gap
   const isNeeded = (field: keyof Allowances, name: string): boolean =>
     !judgementOf(input.result).isPass || doubts.some((one) => one.kind === KINDS[field] && one.name === name);
   return {
-    gaps: (noteFields(doubts, policy).notes ?? []).filter(({ kind }) => GAP_KINDS.includes(kind)),
+    gaps: (doubtFields(doubts, policy).notes ?? []).filter(({ kind }) => GAP_KINDS.includes(kind)),
     unusedAllowances: ALLOWANCES.flatMap((field) =>
       (allow[field] ?? [])
         .filter((name) => !isNeeded(field, name))

@@ -3,13 +3,13 @@
  * fails the check only if no other check closes it, because one model need not be large enough for all.
  */
 
-import { closes } from "../../../report/doubts.ts";
+import { type Doubt, idOfDoubt, type ReportedDoubt } from "../../../report/doubts.ts";
+import { closes } from "../../../report/doubts-of-check.ts";
 import type { ReportInput } from "../../../report/formats/report-input.ts";
-import { idOfNote, type Note, type ReportedNote } from "../../../report/notes.ts";
 import type { CiRow } from "../gate-text.ts";
 import { expectsNoFinding } from "../uncovered.ts";
 
-type Gap = Pick<Note, "kind" | "name">;
+type Gap = Pick<Doubt, "kind" | "name">;
 
 /** A check that expects a violation has a wrong protocol, so it says nothing about the correct one. */
 export function mayClose(other: CiRow, row: CiRow): boolean {
@@ -20,11 +20,11 @@ function closerOf(gap: Gap, row: CiRow, others: readonly CiRow[]): CiRow | undef
   // A check with `requireProgress` also tests invariants, so it may be configured before the spec has a temporal property.
   const needed = gap.kind === "no-property" && row.only !== "temporal" ? { ...gap, name: "all" } : gap;
   const closesInAnySize = (input: ReportInput): boolean =>
-    closes(input, needed) || input.run.sizes?.settled.includes(idOfNote(needed)) === true;
+    closes(input, needed) || input.run.sizes?.settled.includes(idOfDoubt(needed)) === true;
   return others.find((other) => mayClose(other, row) && other.input !== null && closesInAnySize(other.input));
 }
 
-export function openGaps(row: CiRow, others: readonly CiRow[]): ReportedNote[] {
+export function openGaps(row: CiRow, others: readonly CiRow[]): ReportedDoubt[] {
   return (row.gaps ?? []).filter((gap) => closerOf(gap, row, others) === undefined);
 }
 

@@ -1,9 +1,9 @@
 /** Finds the bound to raise for an action that is never enabled, or a vacuous property, by short searches. */
 
 import { listed } from "../../../base/text/layout.ts";
-import { closes } from "../../../report/doubts.ts";
+import type { ReportedDoubt } from "../../../report/doubts.ts";
+import { closes } from "../../../report/doubts-of-check.ts";
 import type { ReportInput } from "../../../report/formats/report-input.ts";
-import type { ReportedNote } from "../../../report/notes.ts";
 import type { CiCheck } from "../recorded-check.ts";
 import { type TrialSetting, withTrials } from "../trials.ts";
 
@@ -22,7 +22,7 @@ export class BoundAdviser {
   async adviceFor(
     check: CiCheck,
     input: ReportInput,
-    gaps: readonly ReportedNote[],
+    gaps: readonly ReportedDoubt[],
   ): Promise<Map<string, string>> {
     const advice = new Map<string, string>();
     for (const [name, value] of raisedValues(input)) {
@@ -51,7 +51,7 @@ function raisedValues({ run }: ReportInput): [name: string, value: number][] {
     .sort(([a, x], [b, y]) => isOff(a) - isOff(b) || x - y);
 }
 
-function untestedAdvice({ kind }: ReportedNote, { result }: ReportInput): string {
+function untestedAdvice({ kind }: ReportedDoubt, { result }: ReportInput): string {
   const [condition, field] = kind === "vacuous" ? ["premise", "vacuous"] : ["guard", "neverEnabled"];
   const reached = result.bounds
     .filter(({ hit }) => hit)

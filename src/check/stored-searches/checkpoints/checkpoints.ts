@@ -23,10 +23,10 @@ import {
 } from "../../../search/checkpoint/checkpoint-file.ts";
 import { checkpointStore, isRandomName, LOCK, MANIFEST } from "../../../search/checkpoint/file-names.ts";
 import type { SearchResult } from "../../../search/result.ts";
-import type { Observation } from "../../../spec/notes.ts";
+import type { Observation } from "../../../spec/doubts.ts";
 import { refuseInMode } from "../../options/combinations/refuse.ts";
 import type { RawOptions } from "../../options/option-reader.ts";
-import type { GivenNotePolicy } from "../../options/options.ts";
+import type { GivenDoubtPolicy } from "../../options/options.ts";
 import { differenceFrom, readerOf, type SearchedSpec, withKeyedHashes } from "./same-spec.ts";
 import { otherSearches, ownDirectory, resumedDirectory } from "./versions.ts";
 
@@ -37,10 +37,10 @@ export interface CheckpointAbout extends SearchedSpec {
   /** The value of `--types`, if it was given. `dscheck resume` keeps it, but accepts another. */
   readonly types?: TypesMode;
   /** `--strict` and `--allow-note`, if they were given. `dscheck resume` keeps them. */
-  readonly notePolicy?: GivenNotePolicy;
+  readonly notePolicy?: GivenDoubtPolicy;
   /** `--max-memory` and `--checkpoint-minutes`, if they were given. `dscheck resume` keeps them, but accepts others. */
   readonly resources?: Pick<RawOptions, "maxMemory" | "checkpointMinutes">;
-  /** The observations from which the notes follow. Checkpoints of releases before 0.5.0 have none. */
+  /** The observations from which the doubts follow. Checkpoints of releases before 0.5.0 have none. */
   readonly observations?: readonly Observation[];
   /** The shortcuts that dscheck has switched off for this search. `words` does not name them. */
   readonly switchedOff?: readonly SwitchedOffShortcut[];

@@ -10,10 +10,10 @@ import {
   reductionsReport,
 } from "../../../changes/diff/reductions/reductions-report.ts";
 import type { CommandArguments } from "../../../check/command-line/arguments.ts";
-import { notePolicyIn, resources } from "../../../check/command-line/raw-options.ts";
+import { doubtPolicyIn, resources } from "../../../check/command-line/raw-options.ts";
 import { emptiedTargets, writeTexts } from "../../../check/command-line/report-files.ts";
 import { jsonText, paint, print, width } from "../../../check/command-line/terminal.ts";
-import { policyFor, withNotes } from "../../../check/notes/conclude.ts";
+import { policyFor, withDoubts } from "../../../check/doubts/conclude.ts";
 import { LIMITED_REPORTS } from "../../../check/options/option-table.ts";
 import { checkOptions } from "../../../check/options/options.ts";
 import { stopTraits } from "../../../engine/stop.ts";
@@ -35,12 +35,12 @@ export async function reductionsCommand(
   statesMax: number,
 ): Promise<number> {
   const targets = await emptiedTargets(given, LIMITED_REPORTS.diff, "diff");
-  const notePolicy = notePolicyIn(given);
+  const notePolicy = doubtPolicyIn(given);
   interruptible();
   const thread = versionThread(source, { notePolicy }, source.name);
   const input = await compare(given, thread, statesMax).finally(thread[Symbol.asyncDispose]);
   await stopHandlingInterrupts();
-  const report = withNotes(
+  const report = withDoubts(
     reductionsReport(input),
     input.run.notes ?? [],
     policyFor(source.path, notePolicy),

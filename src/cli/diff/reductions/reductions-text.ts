@@ -10,7 +10,7 @@ import {
   type ReductionsReport,
 } from "../../../changes/diff/reductions/reductions-report.ts";
 import { conclusionOf } from "../../../report/conclusion.ts";
-import { noteLines } from "../../../report/text/notes-text.ts";
+import { doubtLines } from "../../../report/text/doubts-text.ts";
 import type { Paint } from "../../../report/text/style.ts";
 import { violationLines } from "../../../report/text/trace-text.ts";
 import { traceLines, VERDICTS } from "../behaviour-diff-text.ts";
@@ -36,7 +36,7 @@ export function reductionsText(input: ReductionsInput, report: ReductionsReport,
       ),
       ...hang("Verdict   ", verdictOf(input, report), width).map(colour),
       ...remediesOf(input).flatMap((text) => hang("Next      ", text, width)),
-      ...noteLines(report, style),
+      ...doubtLines(report, style),
     ],
   ];
   return `${blocks.map((lines) => lines.join("\n")).join("\n\n")}\n`;

@@ -16,10 +16,10 @@ import {
 } from "../../../changes/diff/repair/repair-report.ts";
 import type { BugAndRepair, VersionUnderTest } from "../../../changes/diff/repair/subject.ts";
 import type { CommandArguments } from "../../../check/command-line/arguments.ts";
-import { notePolicyIn, rawOptions } from "../../../check/command-line/raw-options.ts";
+import { doubtPolicyIn, rawOptions } from "../../../check/command-line/raw-options.ts";
 import { emptiedTargets, writeTexts } from "../../../check/command-line/report-files.ts";
 import { jsonText, paint, print, width } from "../../../check/command-line/terminal.ts";
-import { policyFor, withNotes } from "../../../check/notes/conclude.ts";
+import { policyFor, withDoubts } from "../../../check/doubts/conclude.ts";
 import { OptionReader } from "../../../check/options/option-reader.ts";
 import { LIMITED_REPORTS } from "../../../check/options/option-table.ts";
 import { checkOptions, type RawOptions } from "../../../check/options/options.ts";
@@ -92,7 +92,7 @@ export async function repairCommand(
   const sizeMax = sizeMaxIn(given);
   const key = keyIn(given);
   const options = searchOptionsIn(given);
-  const notePolicy = notePolicyIn(given);
+  const notePolicy = doubtPolicyIn(given);
   const style = { paint: paint(), width: width() };
   const printing: RowListener = {
     onBug: async (row, table) => (json ? undefined : print(bugText(row, table, style))),
@@ -112,7 +112,7 @@ export async function repairCommand(
     })
     .finally(threads[Symbol.asyncDispose]);
   await stopHandlingInterrupts();
-  const report = withNotes(reportOf(table), notes, policyFor(sources[1].path, notePolicy));
+  const report = withDoubts(reportOf(table), notes, policyFor(sources[1].path, notePolicy));
   const printed = writeTexts(targets, (kind) => {
     if (kind === "json") return jsonText(report);
     const text = repairText(report, { paint: paintFor(false), width: 80 });

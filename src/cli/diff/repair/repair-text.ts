@@ -15,7 +15,7 @@ import {
   sizesOf,
 } from "../../../changes/diff/repair/repair-report.ts";
 import { assumedInWords } from "../../../report/assumptions.ts";
-import { noteLines } from "../../../report/text/notes-text.ts";
+import { doubtLines } from "../../../report/text/doubts-text.ts";
 import type { Paint } from "../../../report/text/style.ts";
 import { VERDICTS } from "../behaviour-diff-text.ts";
 
@@ -45,7 +45,7 @@ export function verdictText(report: RepairReport, style: Style): string {
   const { paint, width } = style;
   const colour = report.repaired === null ? paint.unsure : report.repaired ? paint.good : paint.bad;
   const verdict = [verdictOf(report), ...caveatsOf(report)].join(" ");
-  const lines = [...hang("Verdict   ", verdict, width).map(colour), ...noteLines(report, style)];
+  const lines = [...hang("Verdict   ", verdict, width).map(colour), ...doubtLines(report, style)];
   return `${lines.join("\n")}\n`;
 }
 

@@ -1,11 +1,11 @@
 /** Loads a spec and its event map, which maps log events to actions. Checks that spec, map and options fit together. */
 
 import { EXIT, UserError, wrongOption } from "../../../base/errors.ts";
+import { noteDeclarations } from "../../../check/doubts/declared-doubts.ts";
 import { describeThrown } from "../../../check/errors/describe-thrown.ts";
 import { type Bundle, type BundleFile, openBundle } from "../../../check/load/bundle.ts";
 import { openSpec } from "../../../check/load/load-spec.ts";
 import { declaredInSource, sourcePlace } from "../../../check/load/source-map.ts";
-import { noteDeclarations } from "../../../check/notes/declared-notes.ts";
 import type { CheckedOptions } from "../../../check/options/options.ts";
 import { checkAgainstModel, givenParameters } from "../../../check/options/options-for-spec.ts";
 import { runInfo } from "../../../check/prepare/model-info.ts";

@@ -1,9 +1,9 @@
 /** The driver's side of the protocol of docs/real-code/DRIVERS.md, for a JavaScript library in a process of its own. */
 import { FORMATS } from "../../../base/formats.ts";
 import type { FixedSource } from "../../../sanitizer/patches/clocks.ts";
+import { listenToDoubts } from "../../../spec/doubts.ts";
 import { messageOf, RuleError } from "../../../spec/errors.ts";
 import type { AsyncDriver } from "../../../spec/model/implementation.ts";
-import { listenToNotes } from "../../../spec/notes.ts";
 import { RANDOM_CLAIM } from "../in-process.ts";
 import { jsonLines, readLines } from "../lines.ts";
 import { plainJson } from "../plain-json.ts";
@@ -69,8 +69,8 @@ class Server {
 
   constructor(load: () => Promise<AsyncDriver>) {
     this.#load = load;
-    // A note cannot leave this process, so the verdict names the loss as an assumption.
-    listenToNotes((seen) => {
+    // A doubt cannot leave this process, so the verdict names the loss as an assumption.
+    listenToDoubts((seen) => {
       if (seen.type === "note" && seen.note.kind === "driver-data")
         this.#claims.add(
           `nothing reads the getters, functions or other parts that JSON drops from "${seen.note.name}"`,

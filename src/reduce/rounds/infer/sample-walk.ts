@@ -6,8 +6,8 @@
 import { attempted } from "../../../engine/evaluation/attempted.ts";
 import type { Instance } from "../../../engine/evaluation/instances.ts";
 import { type Parts, Stepper, type Successor } from "../../../engine/step/stepper.ts";
+import { holdingObservations } from "../../../spec/doubts.ts";
 import type { Model } from "../../../spec/model/model.ts";
-import { holdingObservations } from "../../../spec/notes.ts";
 import type { Operation } from "../../../spec/state/made.ts";
 import { SENDING } from "../../../spec/state/state-variable.ts";
 import { Random } from "../../../walks/random.ts";
@@ -26,7 +26,7 @@ const DELIVERY_CHANCE = 0.6;
 /** Most deliveries take one of the latest messages. */
 const RECENT = { count: 6, chance: 0.8 };
 
-/** Calls `run` so that it leaves no note and no remark on outages. */
+/** Calls `run` so that it leaves no doubt and no remark on outages. */
 export function quietly<Result>({ outages }: Model, run: () => Result): Result {
   const held = (): Result => holdingObservations({ known: new Set(), hold: () => {} }, run);
   return outages === null

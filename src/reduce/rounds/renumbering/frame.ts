@@ -2,8 +2,8 @@
 
 import { attempted } from "../../../engine/evaluation/attempted.ts";
 import type { ObjectionError } from "../../../engine/objections/objection-error.ts";
+import { holdingObservations } from "../../../spec/doubts.ts";
 import type { RenumberDefinition } from "../../../spec/model/definitions.ts";
-import { holdingObservations } from "../../../spec/notes.ts";
 import type { StateVariable } from "../../../spec/state/state-variable.ts";
 import { breaksRounds } from "../../reduce-off.ts";
 import type { BoxSpace } from "../../sets/box-space.ts";
@@ -143,7 +143,7 @@ function noRoundField(): ObjectionError {
   return breaksRounds("`of` must return one field of a record, and `renumber.fields` must name it");
 }
 
-/** Calls the spec on values that no behaviour may have. Drops its notes, and returns null if it breaks a rule. */
+/** Calls the spec on values that no behaviour may have. Drops its doubts, and returns null if it breaks a rule. */
 export function supposed<Result>(evaluate: () => Result): Result | null {
   return holdingObservations({ known: new Set(), hold: () => {} }, () => attempted(evaluate));
 }

@@ -7,27 +7,27 @@
 import { EXIT } from "../../base/errors.ts";
 import { listed } from "../../base/text/layout.ts";
 import { judgementOf } from "../../report/conclusion.ts";
-import { doubtsOf, warningsOf } from "../../report/doubts.ts";
-import { type ExitStatus, type ReportedError, withEnding } from "../../report/formats/json.ts";
-import type { ReportInput } from "../../report/formats/report-input.ts";
 import {
   acceptingInWords,
-  distinctNotes,
-  failingNotes,
-  type Note,
-  type NoteFields,
-  type NotePolicy,
-  noteFields,
-} from "../../report/notes.ts";
+  type Doubt,
+  type DoubtFields,
+  type DoubtPolicy,
+  distinctDoubts,
+  doubtFields,
+  failingDoubts,
+} from "../../report/doubts.ts";
+import { doubtsOf, warningsOf } from "../../report/doubts-of-check.ts";
+import { type ExitStatus, type ReportedError, withEnding } from "../../report/formats/json.ts";
+import type { ReportInput } from "../../report/formats/report-input.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { TypeCheck } from "../../report/type-check.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { errorOf, expectationOf, expectedExitCode, isMet } from "../errors/exit-code.ts";
-import type { GivenNotePolicy } from "../options/options.ts";
+import type { GivenDoubtPolicy } from "../options/options.ts";
 import { isTla } from "../options/tla-files.ts";
 
 /** Returns the policy for a spec. By default a TLA+ spec keeps TLC's exit codes, so its doubts are only warnings. */
-export function policyFor(file: string, given: GivenNotePolicy | undefined): NotePolicy {
+export function policyFor(file: string, given: GivenDoubtPolicy | undefined): DoubtPolicy {
   return { isStrict: given?.isStrict ?? !isTla(file), allowed: given?.allowed ?? [] };
 }
 
@@ -47,16 +47,16 @@ const UNTESTED = [
 /** If there are several doubts, the first of these codes decides. */
 const CODES = [EXIT.stopped, EXIT.spec, EXIT.system, EXIT.unreached];
 
-function codeOf({ kind, name }: Note): number {
+function codeOf({ kind, name }: Doubt): number {
   if (kind === "not-checked") return EXIT.stopped;
   if (kind === "types" && name === "compiler") return EXIT.system;
   return UNTESTED.includes(kind) ? EXIT.unreached : EXIT.spec;
 }
 
 /** Returns the error with which doubts fail a command that would pass; null if they do not. */
-export function doubtError(doubts: NoteFields | undefined): ReportedError | null {
-  const failing = failingNotes(doubts);
-  const code = CODES.find((one) => failing.some((note) => codeOf(note) === one));
+export function doubtError(doubts: DoubtFields | undefined): ReportedError | null {
+  const failing = failingDoubts(doubts);
+  const code = CODES.find((one) => failing.some((doubt) => codeOf(doubt) === one));
   if (code === undefined) return null;
   const ids = [...new Set(failing.map(({ id }) => id))];
   const message = `the check fails because of the ${ids.length === 1 ? "doubt" : "doubts"} ${listed(ids)}. ${acceptingInWords(doubts)}`;
@@ -66,40 +66,40 @@ export function doubtError(doubts: NoteFields | undefined): ReportedError | null
 /** A failure keeps its own exit code. */
 function doubted<Ended extends Pick<ExitStatus, "exitCode">>(
   ended: Ended,
-  doubts: NoteFields | undefined,
+  doubts: DoubtFields | undefined,
 ): Ended {
   const error = ended.exitCode === EXIT.ok ? doubtError(doubts) : null;
   return error === null ? ended : { ...ended, error, exitCode: error.code };
 }
 
 /** Concludes a command that takes a spec's steps without a search, such as `replay`. */
-export function withNotes<Report extends Pick<ExitStatus, "exitCode">>(
+export function withDoubts<Report extends Pick<ExitStatus, "exitCode">>(
   report: Report,
-  notes: readonly Note[],
-  policy: NotePolicy,
-): Report & NoteFields {
-  const doubts = noteFields(distinctNotes(notes), policy);
+  notes: readonly Doubt[],
+  policy: DoubtPolicy,
+): Report & DoubtFields {
+  const doubts = doubtFields(distinctDoubts(notes), policy);
   return doubted({ ...report, ...doubts }, doubts);
 }
 
 type Checked = Pick<ReportInput, "run" | "result" | "expected" | "report">;
 
 /** Concludes a check. It may be called again with another policy, or after the types were added to `run`. */
-export function concluded<Run extends Checked>(checked: Run, policy: NotePolicy): Run {
+export function concluded<Run extends Checked>(checked: Run, policy: DoubtPolicy): Run {
   const { run, result } = checked;
   return withJudgedDoubts(checked, judgedDoubts(doubtsOf(run, result), run.types, policy));
 }
 
 /** The mode of the type check decides whether its doubts fail. */
 export function judgedDoubts(
-  doubts: readonly Note[],
+  doubts: readonly Doubt[],
   types: TypeCheck | undefined,
-  policy: NotePolicy,
-): NoteFields {
-  return noteFields(doubts, { ...policy, kinds: { ...policy.kinds, types: types?.mode === "error" } });
+  policy: DoubtPolicy,
+): DoubtFields {
+  return doubtFields(doubts, { ...policy, kinds: { ...policy.kinds, types: types?.mode === "error" } });
 }
 
-export function withJudgedDoubts<Run extends Checked>(checked: Run, doubts: NoteFields): Run {
+export function withJudgedDoubts<Run extends Checked>(checked: Run, doubts: DoubtFields): Run {
   const { result, report } = checked;
   const run = { ...checked.run, doubts };
   const { exitCode, error, expected } = report;

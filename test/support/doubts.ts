@@ -1,6 +1,6 @@
 /** The notes of the specs that tests run. */
 import type { SearchResult } from "../../src/search/result.ts";
-import { takeObservations } from "../../src/spec/notes.ts";
+import { takeObservations } from "../../src/spec/doubts.ts";
 import type { ParameterValue } from "../../src/spec/parameters.ts";
 import type { BundledSpec } from "./engine.ts";
 

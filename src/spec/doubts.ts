@@ -1,24 +1,24 @@
 /**
- * A note records a doubt: a suspicion that can also hit a correct spec. dscheck refuses only what is certainly wrong. A
- * doubt lets the search continue, and then fails a pass unless the spec accepts it (src/check/notes/conclude.ts).
+ * A doubt is a suspicion that can also hit a correct spec. dscheck refuses only what is certainly wrong. A
+ * doubt lets the search continue, and then fails a pass unless the spec accepts it (src/check/doubts/conclude.ts).
  *
  * Each thread that runs a spec has its own list, and passes every new observation to its listener at once, so a thread
- * that is terminated loses none. src/check/notes collects the observations of all threads. Memoization hides no note,
- * because each action and property has its own cache, and its first evaluation makes every note that a repeated one would.
+ * that is terminated loses none. src/check/doubts collects the observations of all threads. Memoization hides no doubt,
+ * because each action and property has its own cache, and its first evaluation makes every doubt that a repeated one would.
  */
 
 import { specScope } from "../base/spec-scope.ts";
 import { callSite, type SourceLocation } from "./call-site.ts";
 import { Scoped } from "./scoped.ts";
 
-export interface Note {
-  /** The rule that made the note, such as `unused`. The kind `spec` belongs to `m.note`. */
+export interface Doubt {
+  /** The rule that made the doubt, such as `unused`. The kind `spec` belongs to `m.note`. */
   readonly kind: string;
-  /** The subject of the note, such as an action or a variable. */
+  /** The subject of the doubt, such as an action or a variable. */
   readonly name: string;
   /**
-   * The action, property or variable whose function made the note. It is absent if the note has another subject.
-   * A checkpoint of 0.5.0 has one note without it for all functions, so an id with `@` must not accept such a note.
+   * The action, property or variable whose function made the doubt. It is absent if the doubt has another subject.
+   * A checkpoint of 0.5.0 has one doubt without it for all functions, so an id with `@` must not accept such a doubt.
    */
   readonly within?: string;
   /** Says what is suspicious, and what to do about it. It has no final full stop. */
@@ -28,12 +28,12 @@ export interface Note {
   readonly location: SourceLocation | null;
 }
 
-/** A function is called only if the note is new. */
+/** A function is called only if the doubt is new. */
 type GivenLocation = SourceLocation | null | (() => SourceLocation | null);
 
-/** A fact about a search that decides which notes its report has. */
+/** A fact about a search that decides which doubts its report has. */
 export type Observation =
-  | { readonly type: "note"; readonly note: Note }
+  | { readonly type: "note"; readonly note: Doubt }
   /** A function of `m.noteIfUnused` was called, or `s.within` on a bound that is "any". */
   | { readonly type: "used"; readonly name: string }
   /** A part of the search was stored without its observations, so any function may have been called. */
@@ -47,11 +47,11 @@ const watchedFunctions = new WeakMap<object, object>();
 const listener = specScope.variable<((observation: Observation) => void) | null>(null);
 
 /**
- * Adds a note, unless this thread already has it. Without `location`, the note is about the running code: it gets the
- * spec's current line, and each action or property gets its own note. A repeated call is cheap, so an evaluation may
+ * Adds a doubt, unless this thread already has it. Without `location`, the doubt is about the running code: it gets the
+ * spec's current line, and each action or property gets its own doubt. A repeated call is cheap, so an evaluation may
  * make it every time.
  */
-export function note(kind: string, name: string, message: string, location?: GivenLocation): void {
+export function raiseDoubt(kind: string, name: string, message: string, location?: GivenLocation): void {
   const within = runningFunction.value;
   const key = location === undefined ? `note ${kind}:${name}@${within}` : `note ${kind}:${name}`;
   if (isKnown(key)) return;
@@ -94,7 +94,7 @@ export function unwrapped<Run extends object>(run: Run): Run {
 }
 
 /** Passes this thread's earlier and later observations to `next`, which replaces the previous listener. */
-export function listenToNotes(next: (observation: Observation) => void): void {
+export function listenToDoubts(next: (observation: Observation) => void): void {
   listener.value = next;
   for (const observation of observations.values()) next(observation);
 }

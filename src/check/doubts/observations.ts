@@ -1,20 +1,20 @@
 /**
- * Collects the observations of all threads and searches of one check (src/spec/notes.ts), and derives the check's notes
- * from them. It runs on the main thread. A checkpoint stores the observations, so a resumed search has the same notes.
+ * Collects the observations of all threads and searches of one check (src/spec/doubts.ts), and derives the check's doubts
+ * from them. It runs on the main thread. A checkpoint stores the observations, so a resumed search has the same doubts.
  */
 import { dirname, relative, resolve } from "node:path";
 import { judgementOf } from "../../report/conclusion.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
 import type { SourceLocation } from "../../spec/call-site.ts";
-import type { Note, Observation } from "../../spec/notes.ts";
+import type { Doubt, Observation } from "../../spec/doubts.ts";
 import { type Locator, sourcePlace } from "../load/source-map.ts";
-import { withoutPackagedPlace } from "./declared-notes.ts";
+import { withoutPackagedPlace } from "./declared-doubts.ts";
 
-/** These notes say that something never happens. With `--vary`, a search of a smaller model may have made them. */
+/** These doubts say that something never happens. With `--vary`, a search of a smaller model may have made them. */
 const KINDS_OF_WHOLE_MODEL = ["unwritten", "unreturned", "left-open", "never-final", "constraint"];
 
-export class Notebook {
+export class ObservationLog {
   /** The directory of the spec. Stored locations are relative to it, so that a project can be moved. */
   readonly #directory: string;
   /** By their JSON text, because every worker reports the same observation. */
@@ -54,7 +54,7 @@ export class Notebook {
     for (const [key, { type }] of this.#observations) if (type === "gap") this.#observations.delete(key);
   }
 
-  /** Returns `run` with all notes of its check, at their locations in the source files. */
+  /** Returns `run` with all doubts of its check, at their locations in the source files. */
   addedTo(
     { notes = [], notesIfUnused = [], ...run }: RunInfo,
     result: SearchResult,
@@ -66,7 +66,7 @@ export class Notebook {
     const unused = couldUseAll(result) ? notesIfUnused.filter(({ name }) => !this.#mayBeUsed(name)) : [];
     const declared = [...notes, ...unused].map((note) => withoutPackagedPlace(note, bundle));
     const all = [...declared, ...observed].map(
-      (note): Note => ({
+      (note): Doubt => ({
         ...note,
         message: bundle.rewrite(note.message),
         location: sourcePlace(note.location, bundle),

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { inflateRawSync } from "node:zlib";
 import { afterAll, expect, test } from "vitest";
 import { check, replay } from "../../../dist/index.js";
-import type { NoteFields } from "../../../src/report/notes.ts";
+import type { DoubtFields } from "../../../src/report/doubts.ts";
 import { dscheck, ROOT, Scratch } from "../../cli/binary.ts";
 
 const scratch = new Scratch();
@@ -48,7 +48,7 @@ const CONFORM = ["conform", "a.jsonl", "b.jsonl", "--map", "log-map.ts", "votes.
 
 const run = (...words: string[]) => dscheck(words, scratch.directory);
 const read = (name: string) => readFileSync(join(scratch.directory, name), "utf8");
-const idsOf = ({ notes = [] }: NoteFields) => notes.map(({ id }) => id);
+const idsOf = ({ notes = [] }: DoubtFields) => notes.map(({ id }) => id);
 const unwrapped = (text: string) => text.replaceAll(/\s+/g, " ");
 
 test.each([

@@ -1,12 +1,12 @@
 /** Implements `m.note`, `m.noteIfUnused`, `m.accept` and `m.assume`, which add remarks to a verdict. */
 import { callSite } from "../call-site.ts";
+import { type Doubt, recordingUse } from "../doubts.ts";
 import { SpecError } from "../errors.ts";
-import { type Note, recordingUse } from "../notes.ts";
 import { show } from "../values/show.ts";
 import { type Declarations, expectDeclaring } from "./declarations.ts";
 
 export function addNote(model: Declarations, name: string, message: string): void {
-  model.notes.push(declaredNote(model, "note", { kind: "spec", name, message }));
+  model.notes.push(declaredDoubt(model, "note", { kind: "spec", name, message }));
 }
 
 export function addAssumption(model: Declarations, claim: string): void {
@@ -16,7 +16,7 @@ export function addAssumption(model: Declarations, claim: string): void {
   if (!model.assumed.includes(claim)) model.assumed.push(claim);
 }
 
-/** An acceptance is a note too, so that it reaches every command that gets the notes. It comes before them. */
+/** An acceptance is a doubt too, so that it reaches every command that gets the doubts. It comes before them. */
 export function addAcceptance(model: Declarations, id: string, reason: string): void {
   expectDeclaring(model, "an accepted doubt");
   if (typeof id !== "string" || !/^[a-z-]+:./.test(id) || typeof reason !== "string" || reason.trim() === "")
@@ -28,17 +28,17 @@ export function addAcceptance(model: Declarations, id: string, reason: string): 
 
 export function addNoteIfUnused<Given extends readonly unknown[], Result>(
   model: Declarations,
-  { name, message }: Pick<Note, "name" | "message">,
+  { name, message }: Pick<Doubt, "name" | "message">,
   watched: (...given: Given) => Result,
 ): (...given: Given) => Result {
-  const declared = declaredNote(model, "noteIfUnused", { kind: "unused", name, message });
+  const declared = declaredDoubt(model, "noteIfUnused", { kind: "unused", name, message });
   if (typeof watched !== "function")
     throw new SpecError(`m.noteIfUnused() takes a function as its third argument, got ${typeof watched}`);
   model.notesIfUnused.push(declared);
   return recordingUse(name, watched);
 }
 
-function declaredNote(model: Declarations, method: string, given: Omit<Note, "location">): Note {
+function declaredDoubt(model: Declarations, method: string, given: Omit<Doubt, "location">): Doubt {
   expectDeclaring(model, "a note");
   if (![given.name, given.message].every((text) => typeof text === "string" && text !== ""))
     throw new SpecError(
