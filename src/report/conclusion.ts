@@ -96,7 +96,9 @@ function kindOf(run: RunInfo, result: SearchResult, { verdict, isPass }: Judgeme
     if (refines && isPass) return verdict === "holds" ? "refines" : "refines-within";
   }
   const hasChecked = properties.length > 0 || run.deadlockChecked || run.hasAssertions || onlyAssumes(run);
-  return isPass && (!hasChecked || coversNothing(run, result)) ? "counted" : verdict;
+  if (isPass && (!hasChecked || coversNothing(run, result))) return "counted";
+  // A pass claims no more than its weakest row.
+  return isPass && run.sizes?.rows.some(({ checks }) => checks?.isBounded) ? "holds-within" : verdict;
 }
 
 /** Whether a check with "any" has no property left of which it can say that it holds. */

@@ -142,23 +142,21 @@ export interface RunInfo {
   /** Set if an exhaustive search stopped at a limit. */
   readonly next?: NextCommands;
   /** The properties that prevent a reduction, with the command that leaves them out. */
-  readonly obstacles?: Obstacles & {
-    readonly command: string;
-    /** Set if a trial of the command has kept the reduction to its end. */
-    readonly isConfirmed?: true;
-  };
+  readonly obstacles?: Obstacles & { readonly command: string };
   /** The most useful advice comes first. */
   readonly advice?: readonly Advice[];
   /** The spec's own fault parameters that are 0; absent if there are none. */
   readonly faultsOff?: readonly string[];
+  /** Those that are not 0; absent if there are none. */
+  readonly faultsOn?: readonly string[];
+  /** The standard faults that the spec implies and tolerates, and that are off; absent if there are none. */
+  readonly impliedFaults?: readonly string[];
   readonly hasByzantineQuorum?: true;
   readonly declared: DeclaredModel;
   /** The state variables that are networks. Text reports show their changes as sent and received messages. */
   readonly networks: readonly string[];
   /** The networks that have no `m.ignore`, but could have one; absent if the spec was not loaded. */
   readonly withoutIgnore?: readonly string[];
-  /** The networks whose `m.ignore` has no test. */
-  readonly withLearnedIgnore?: readonly string[];
   /** Set if no invariant can distinguish a lost message from one that never arrives. */
   readonly coversLoss?: true;
   /** The state variables that are budgets. A full state shows them together on one line. */
@@ -305,10 +303,4 @@ export function whyNotChecked(property: SearchResult["properties"][number]): str
   return isLeftOut(property)
     ? "--reduce checks no temporal property"
     : "the model's parameters are too small for this property";
-}
-
-/** Parameter values that some goals or shortcuts need. */
-export interface Need {
-  readonly names: readonly string[];
-  readonly changes: RunInfo["parameters"];
 }

@@ -12,6 +12,7 @@ import {
   OPERATIONS,
   type TraceMessage,
   type Violation,
+  writersOf,
 } from "../engine/step/trace.ts";
 import { changesOf, isSetChange, type StateChange } from "./changes.ts";
 import { comparisonSentences } from "./difference.ts";
@@ -22,8 +23,8 @@ import type { RunInfo } from "./run-info.ts";
 import { staleReads } from "./stale-reads.ts";
 import { eventText } from "./timeline.ts";
 
-/** The characters in a summary, without and with a comparison. They usually wrap to six and five lines of 70 columns. */
-const STORY_LENGTH_MAX = { alone: 400, compared: 330 } as const;
+/** The characters in a summary, without and with a comparison. They usually wrap to six and five lines of 70 columns. Links alone get three. */
+const STORY_LENGTH_MAX = { links: 215, alone: 400, compared: 330 } as const;
 /** A longer value is left out of its sentence; the trace shows it. */
 const VALUE_LENGTH_MAX = 45;
 const UNCERTAIN_PATHS_MAX = 6;
@@ -38,19 +39,30 @@ export function differingStep({ comparison }: Pick<Violation, "comparison">): nu
   return comparison !== undefined && "step" in comparison ? comparison.step : undefined;
 }
 
-/** Returns the sentences of the summary; none if the causes are unknown. A lasso is described by lasso.ts. */
-export function storyOf(violation: Violation, run: Partial<RunInfo>): string[] {
+/**
+ * Returns the sentences of the summary; none if the causes are unknown. A lasso is described by lasso.ts.
+ * With `omitsWrites`, it is shorter, and does not repeat which steps wrote the values that the failure read.
+ */
+export function storyOf(violation: Violation, run: Partial<RunInfo>, omitsWrites = false): string[] {
   const { comparison, trace } = violation;
-  const uncompared = () => [...fairnessSentences(violation), ...causeSentences(violation, run, [])];
+  const uncompared = () => [
+    ...fairnessSentences(violation),
+    ...causeSentences(violation, run, [], omitsWrites),
+  ];
   if (comparison === undefined) return uncompared();
   const compared = comparisonSentences(comparison, trace);
   return "failure" in comparison
     ? [...uncompared(), ...compared]
-    : [...compared, ...causeSentences(violation, run, compared)];
+    : [...compared, ...causeSentences(violation, run, compared, omitsWrites)];
 }
 
 /** Returns the sentences that follow `opening`. */
-function causeSentences(violation: Violation, run: Partial<RunInfo>, opening: readonly string[]): string[] {
+function causeSentences(
+  violation: Violation,
+  run: Partial<RunInfo>,
+  opening: readonly string[],
+  omitsWrites: boolean,
+): string[] {
   const { ending, property, instance, trace } = violation;
   if (ending !== undefined) {
     const kind = run.declared?.properties.find(({ name }) => name === property)?.kind;
@@ -58,6 +70,8 @@ function causeSentences(violation: Violation, run: Partial<RunInfo>, opening: re
   }
   if (violation.isCutShort === true) return ["The run ended before the trace was analysed."];
   const summary = inNotation(run, () => summaryOf(violation, opening));
+  const links = omitsWrites ? inNotation(run, () => linksOf(violation, opening)) : [];
+  if (links.length > 0) return links;
   // The reader may not know a standard fault, so describe the first one that is marked.
   const fault =
     summary.length + opening.length === 0 ? undefined : trace.find((step) => step.fault && step.relevant);
@@ -99,6 +113,28 @@ function summaryOf(violation: Violation, opening: readonly string[]): string[] {
     if (fits(more)) chosen = more;
   }
   return told(chosen);
+}
+
+/** Returns the first links between steps; none if the summary has more to say than the values and their steps. */
+function linksOf(violation: Violation, opening: readonly string[]): string[] {
+  const ranked = rankedCauses(violation.causes ?? []);
+  const isShown = ({ by, message, step, countedAt, uncertain }: Cause): boolean =>
+    by === null &&
+    message === undefined &&
+    countedAt === undefined &&
+    !uncertain &&
+    writersOf(violation.reads).has(step);
+  const hasOperations = violation.trace.some(({ operations }) =>
+    operations?.some(({ possible }) => possible),
+  );
+  if (opening.length > 0 || hasOperations) return [];
+  let chosen: Cause[] = [];
+  for (const cause of ranked.filter((one) => !isShown(one) && one.message === undefined)) {
+    const more = [...chosen, cause].sort((a, b) => placeOf(a) - placeOf(b) || b.step - a.step);
+    if (chosen.length === 0 || sentencesOf(violation, more).join(" ").length <= STORY_LENGTH_MAX.links)
+      chosen = more;
+  }
+  return sentencesOf(violation, chosen);
 }
 
 /** A summary has a count first, then the other values that the failure read, its guard, and the links between steps. */

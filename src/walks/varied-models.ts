@@ -109,11 +109,6 @@ export class VariedModels extends ModelSpace {
     return this.sizing.includes(name) ? Math.min(Number(this.given.parameters[name]), NODE_COUNTS[0]) : 0;
   }
 
-  /** The fewest nodes for checking a repair. Below its default, even a correct protocol may fail, as with Byzantine nodes. */
-  get nodesForRepair(): number {
-    return Math.max(NODE_COUNTS[0], Number(this.spec.parameters.nodes.default));
-  }
-
   /** The parameters of the varied sizes, with their given values. */
   get givenSizes(): Record<string, number> {
     return Object.fromEntries(this.sizing.map((name) => [name, Number(this.given.parameters[name])]));
@@ -126,12 +121,6 @@ export class VariedModels extends ModelSpace {
       this.sizing.length > 0 &&
       this.classified.some(({ name, mayBeQuorum }) => mayBeQuorum && !varied.includes(name))
     );
-  }
-
-  /** Whether the spec accepts another number of nodes. Unlike `generous`, this stops at the first such model. */
-  hasOtherNodeCount(): boolean {
-    const counts = NODE_COUNTS.filter((count) => count !== this.given.parameters.nodes);
-    return this.hasNodes && counts.some((count) => this.with(this.given, "nodes", count) !== null);
   }
 
   #raised(sized: SizedModel, name: string): SizedModel {

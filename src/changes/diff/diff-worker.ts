@@ -13,7 +13,7 @@ import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
 import { givenParameters } from "../../check/options/options-for-spec.ts";
 import { keysText } from "../../check/options/repeat-keys.ts";
-import { type Profile, profileOf } from "../../check/trials/questions/profile.ts";
+import { type Profile, profileOf } from "../../check/questions/profile.ts";
 import { dismissSpecError } from "../../engine/evaluation/evaluate-spec.ts";
 import { offForObserved } from "../../engine/ignore/ignore-off.ts";
 import { Stepper } from "../../engine/step/stepper.ts";
@@ -200,7 +200,6 @@ export function profile(given: GivenParameters): Profile {
   return profileOf({
     loaded: version.loaded!,
     parameters: sizedModelOf(given)!.parameters,
-    properties: null,
   });
 }
 

@@ -1,8 +1,12 @@
 /** Concludes the checks of `dscheck ci`. A cached result has all doubts, whatever the configuration says about them. */
+
+import { listed } from "../../base/text/layout.ts";
 import { concluded, policyFor } from "../../check/doubts/conclude.ts";
 import type { GivenDoubtPolicy } from "../../check/options/options.ts";
 import { withTypes } from "../../check/types/beside-search.ts";
+import type { Doubt } from "../../report/doubts.ts";
 import { acceptingInWords, doubtText, failingDoubts } from "../../report/doubts.ts";
+import type { ReportInput } from "../../report/formats/report-input.ts";
 import { allowedGaps, FAILING_GAPS } from "./coverage/coverage.ts";
 import { closedGaps } from "./coverage/gaps.ts";
 import type { CiRow } from "./gate-text.ts";
@@ -17,12 +21,11 @@ export function withDoubtFlags(check: CiCheck, flags: GivenDoubtPolicy | undefin
   return { ...check, allowNotes, ...(flags.isStrict !== undefined && { strict: flags.isStrict }) };
 }
 
-/** Returns a check's final result. `advice` has a remedy for the gaps that no other check closes, by their ids. */
+/** Returns a check's final result. */
 export function concludedRow(
   row: CiRow,
   { check, types }: Pick<LookedUp, "check" | "types">,
   others: readonly CiRow[],
-  advice: ReadonlyMap<string, string>,
 ): CiRow {
   if (row.input === null) return row;
   const { ids, caveats } = closedGaps(row, others);
@@ -37,11 +40,11 @@ export function concludedRow(
   };
   const input = concluded(withTypes(row.input, types), policy);
   const { doubts } = input.run;
-  const texts = failingDoubts(doubts).map((note) => {
-    const remedy = advice.get(note.id);
-    return `doubt: ${doubtText(remedy === undefined ? note : { ...note, remedy })}`;
-  });
-  const unadvised = failingDoubts(doubts).filter(({ id }) => !advice.has(id));
+  const isGap = ({ kind }: Doubt): boolean => kind in FAILING_GAPS;
+  const texts = failingDoubts(doubts).map(
+    (doubt) => `doubt: ${doubtText(isGap(doubt) ? { ...doubt, remedy: remedyOfGap(doubt, input) } : doubt)}`,
+  );
+  const unadvised = failingDoubts(doubts).filter((doubt) => !isGap(doubt));
   const accepting = row.good ? acceptingInWords({ notes: unadvised }) : null;
   return {
     ...row,
@@ -54,4 +57,14 @@ export function concludedRow(
     differences: [...row.differences, ...texts, ...(accepting === null ? [] : [accepting])],
     caveats,
   };
+}
+
+function remedyOfGap({ kind }: Doubt, { result }: ReportInput): string {
+  const [condition, field] = kind === "vacuous" ? ["premise", "vacuous"] : ["guard", "neverEnabled"];
+  const reached = result.bounds
+    .filter(({ hit }) => hit)
+    .map(({ name, limit }) => (limit === null ? name : `${name}=${limit}`));
+  const raise =
+    reached.length === 0 ? "" : `, or raise a bound that the search reached (${listed(reached, "or")})`;
+  return `No other check covers it; correct its ${condition}${raise}. Add it to this check's allow.${field} only if it may stay untested`;
 }

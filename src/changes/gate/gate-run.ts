@@ -9,12 +9,9 @@
  */
 
 import type { Doubt } from "../../report/doubts.ts";
-import { FAILING_GAPS } from "./coverage/coverage.ts";
 import { mayClose, openGaps } from "./coverage/gaps.ts";
-import { BoundAdviser } from "./coverage/raised-bounds.ts";
 import { concludedRow } from "./doubts.ts";
 import { comparedWithBase } from "./failure/comparison.ts";
-import { boundedCheck } from "./fallback/bounded-check.ts";
 import { rowWithFallback } from "./fallback/fallback.ts";
 import type { CiRow } from "./gate-text.ts";
 import type { CiScenario } from "./load-config.ts";
@@ -53,7 +50,6 @@ class GateRun {
   readonly rows: CiRow[] = [];
   readonly #checks: readonly LookedUp[];
   readonly #options: CiOptions;
-  readonly #adviser: BoundAdviser;
   /** The checks that have run or come from the cache, by index, before their gaps are judged. */
   readonly #results = new Map<number, CiRow>();
   /** The uncovered properties that a check has reported. */
@@ -63,7 +59,6 @@ class GateRun {
   constructor(checks: readonly LookedUp[], options: CiOptions) {
     this.#checks = checks;
     this.#options = options;
-    this.#adviser = new BoundAdviser(options);
   }
 
   async replay(scenario: CiScenario): Promise<void> {
@@ -83,9 +78,9 @@ class GateRun {
     const found = await this.#resultOf(looked);
     await this.#closeGaps(found);
     const advisedAt = performance.now();
-    const judged = await this.#judged(found, looked);
+    const judged = this.#judged(found, looked);
     const row = await comparedWithBase(rowWithSmallerSettings(judged, check), base, signal);
-    // The advice and the comparison must not use the time of later checks, which could fail for lack of it.
+    // The comparison must not use the time of later checks, which could fail for lack of it.
     this.#startedAt += performance.now() - advisedAt;
     this.#finish(row);
   }
@@ -110,18 +105,15 @@ class GateRun {
     }
   }
 
-  async #judged(row: CiRow, looked: LookedUp): Promise<CiRow> {
+  #judged(row: CiRow, looked: LookedUp): CiRow {
     const { check } = looked;
     if (row.input === null) return row;
     const others = [...this.#results.values()];
     const open = openGaps(row, others);
     if (open.length > 0 && this.#options.signal.aborted) return notRun(check, "interrupted");
-    const searched = row.fellBack === undefined ? check : boundedCheck(check);
-    const raisable = open.filter(({ kind }) => kind in FAILING_GAPS);
-    const advice = await this.#adviser.adviceFor(searched, row.input, raisable);
     const { run } = row.input;
     const notes = [...(run.notes ?? []), ...this.#newUncovered(row)];
-    return concludedRow({ ...row, input: { ...row.input, run: { ...run, notes } } }, looked, others, advice);
+    return concludedRow({ ...row, input: { ...row.input, run: { ...run, notes } } }, looked, others);
   }
 
   /** An uncovered property fails the first check after which that is certain. Until a check has run, its options count. */

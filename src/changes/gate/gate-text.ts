@@ -9,7 +9,7 @@ import { doubtsInWords, type ReportedDoubt } from "../../report/doubts.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { causesInWords } from "../../report/text/findings.ts";
 import { resizedInWords, toleratedInWords, walksInWords } from "../../report/text/simulation-text.ts";
-import { sizeRowText, sizesInWords } from "../../report/text/sizes-text.ts";
+import { alsoHoldingInWords, originInWords, sizeRowText } from "../../report/text/sizes-text.ts";
 import type { Paint } from "../../report/text/style.ts";
 import { originOf } from "../../report/text/trace-origin.ts";
 import { violationLines } from "../../report/text/trace-text.ts";
@@ -131,7 +131,7 @@ function detailsInWords({ input, changed, caveats = [] }: CiRow): string[] {
   return [
     ...resizedInWords(input.run, input.result),
     ...(input.run.sizes?.rows ?? []).map(sizeRowText),
-    ...otherSizesInWords(input),
+    ...(judgementOf(input.result).isPass ? [] : otherSizesInWords(input)),
     // Beside a counterexample, it does not matter what else was checked.
     ...(input.result.violations.length > 0 ? [] : skippingInWords(input)),
     ...caveats,
@@ -141,7 +141,8 @@ function detailsInWords({ input, changed, caveats = [] }: CiRow): string[] {
 }
 
 export function otherSizesInWords({ run, result }: ReportInput): string[] {
-  return run.sizes === undefined ? [] : sizesInWords(run.sizes, judgementOf(result).isPass);
+  if (run.sizes === undefined) return [];
+  return judgementOf(result).isPass ? alsoHoldingInWords(run.sizes) : originInWords(run.sizes, false);
 }
 
 function warningLines({ input, unusedAllowances, place, fellBack }: CiRow): string[] {

@@ -1,6 +1,6 @@
 /** Suggests settings that make an exhaustive check smaller, after it has run out of time or memory. */
 
-import { severalSizesCommand } from "../../check/advice/sizes-advice.ts";
+import { severalSizesCommand } from "../../check/advice/after-stop.ts";
 import { checkOptions } from "../../check/options/options.ts";
 import { stopTraits } from "../../engine/stop.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
@@ -39,7 +39,7 @@ function severalSizesInWords(check: CiCheck, { run }: ReportInput): string[] {
   return [`to find the largest size that holds, and to try --reduce, run: ${command}`];
 }
 
-/** Deciding temporal properties needs all states and steps in memory, so this advice needs no trial. */
+/** Deciding temporal properties needs all states and steps in memory. */
 function withoutTemporal(check: CiCheck, { result }: ReportInput): string[] {
   if (check.reduce || result.reduce !== undefined || !check.expect.startsWith("holds")) return [];
   const temporal = result.properties.filter(({ kind, role }) => isTemporal(kind) && role === undefined);

@@ -11,8 +11,7 @@ import { withValues } from "../options/changes.ts";
 import type { GivenParameter } from "../options/option-table.ts";
 import { optionWords, parameterWords } from "../options/option-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
-import type { Trials } from "../trials/trials.ts";
-import { answerOr } from "../trials/tried.ts";
+import { type AskedCheck, ask } from "../questions/ask.ts";
 
 export interface DiffCommand {
   readonly command: string;
@@ -22,16 +21,17 @@ export interface DiffCommand {
 
 /** Returns null if `diff` cannot check the model, or if no key leads to the failure. `preferred` has values for the model. */
 export async function diffCommand(
-  trials: Trials,
+  check: AskedCheck,
   { violations, simulation, ignoreOff = [] }: SearchResult,
   preferred: ParameterAssignment,
 ): Promise<DiffCommand | null> {
-  const { run, options } = trials.check;
+  const { run, options } = check;
   const [failure] = violations;
   if (failure === undefined || !suitsDiff(run, options)) return null;
   const keepsIgnored = simulation === undefined ? ignoreOff.length > 0 : simulation.keepsIgnored === true;
   const request = { failure, keepsIgnored, preferred, holding: options.holding ?? [] };
-  const answer = answerOr(await trials.ask("diffArguments", request), null);
+  const asked = await ask(check, "diffArguments", request);
+  const answer = asked.outcome === "answered" ? asked.answer : null;
   if (answer?.trace == null) return null;
   const repair = repairOf(failure, answer.repairs);
   const parameters = withValues(parametersOf(run, options), answer.trace.changes);

@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { shellCommand } from "../../base/os/shell.ts";
 import { stopTraits } from "../../engine/stop.ts";
+import { parameterOfLimit } from "../../report/limits.ts";
 import type { NextCommands, RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";
@@ -40,7 +41,10 @@ export function nextCommands(
   const mayEnd = needs === "time" && run.unlimitedRounds === undefined && sets === undefined;
   return {
     longer: mayEnd ? longerCommand(run, result, options, canSave) : null,
-    simulate: isOpenTo("simulate") && hasWorkForWalks(run, result) ? simulateCommand(run, options) : null,
+    simulate:
+      isOpenTo("simulate") && hasWorkForWalks(run, result)
+        ? simulateCommand(run, options, varyFor(run, result))
+        : null,
   };
 }
 
@@ -87,6 +91,29 @@ export function hasWorkForWalks(
 ): boolean {
   if (declared.notation === undefined && implementation === undefined) return true;
   return properties.length === 0 || properties.some(({ kind }) => !isTemporal(kind));
+}
+
+/** Returns the parameters of the bounds and budgets that the search has reached. */
+export function reachedParameters(run: RunInfo, { bounds }: SearchResult): string[] {
+  const reached = bounds.filter(({ hit, limit }) => hit && limit);
+  return [...new Set(reached.flatMap(({ name, limit }) => parameterOfLimit(run, name, limit!) ?? []))];
+}
+
+/** Returns the value of `--vary`; undefined if it might have no effect. A correct spec with a fixed quorum fails with more nodes. */
+export function varyFor(run: RunInfo, result: SearchResult): true | string[] | undefined {
+  const { parameters, declared, implementation } = run;
+  if (declared.notation !== undefined || implementation !== undefined) return undefined;
+  const limits = result.bounds.flatMap(({ name, limit }) =>
+    limit ? (parameterOfLimit(run, name, limit) ?? []) : [],
+  );
+  const sizes = declared.idSets.map(({ members }) => members.length);
+  const mayBeQuorum = ([name, value]: [string, unknown]): boolean =>
+    typeof value === "number" &&
+    !limits.includes(name) &&
+    sizes.some((size) => value < size && 2 * value > size);
+  if (Object.entries(parameters).some(mayBeQuorum))
+    return limits.length === 0 ? undefined : [...new Set(limits)];
+  return limits.length > 0 || "nodes" in parameters ? true : undefined;
 }
 
 function unusedDirectory(): string {

@@ -4,14 +4,15 @@ import { grouped, plural } from "../../base/text/layout.ts";
 import { statesLeft } from "../../report/progress/estimate.ts";
 import type { Advice, NextCommands } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
+import type { AdvisedCheck } from "./advice.ts";
 
 /** A search is nearly done if the high estimate of the states left is at most this share of all states. */
 const NEARLY_DONE_SHARE = 0.25;
 
-export const LOOK_FOR_BUGS = "To look for bugs without a full search, simulate:";
+const LOOK_FOR_BUGS = "To look for bugs without a full search, simulate:";
 
 /** A search of sets has no levels to estimate from, so it gets only the command of the simulation. */
-export function outlookAdvice(next: NextCommands | null, result: SearchResult): Advice[] {
+export function outlookAdvice({ next, result }: AdvisedCheck): Advice[] {
   if (next === null) return [];
   if (result.reduce?.sets === undefined) return [outlookOf(next, result)];
   return next.simulate === null

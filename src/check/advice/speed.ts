@@ -3,8 +3,9 @@
 import { documentPath } from "../../base/os/documents.ts";
 import { listed } from "../../base/text/layout.ts";
 import { stopTraits } from "../../engine/stop.ts";
-import type { Advice, DeclaredModel, Need, RunInfo } from "../../report/run-info.ts";
+import type { Advice, DeclaredModel, RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
+import type { AdvisedCheck } from "./advice.ts";
 
 /** A search of this many distinct states gets advice on `m.ignore`, even if it reached no limit. */
 const LARGE_STATES = 1_000_000;
@@ -17,17 +18,15 @@ export function isLarge({ states }: SearchResult): boolean {
   return states.distinct >= LARGE_STATES;
 }
 
-/** Whether a report names the shortcuts that are off. */
-export function namesShortcuts({ shortcutRemedies }: RunInfo, result: SearchResult): boolean {
-  return (
-    isTooLarge(result) ||
-    result.stopped?.by === "interrupt" ||
-    (isLarge(result) && shortcutRemedies !== undefined)
-  );
+/** It has no command, because other parameters would check another protocol. */
+export function missingShortcuts({ run, result }: AdvisedCheck): Advice[] {
+  const isUnfinished = isTooLarge(result) || result.stopped?.by === "interrupt";
+  const isWorth = isUnfinished || (isLarge(result) && run.shortcutRemedies !== undefined);
+  return isWorth ? shortcutsOffInWords(run).map((reason) => ({ reason, commands: [] })) : [];
 }
 
 /** Names the reductions that the spec has switched off, and the remedies that it offers for them. */
-export function shortcutAdvice(run: RunInfo, needs: readonly Need[] | null): string[] {
+export function shortcutsOffInWords(run: RunInfo): string[] {
   const { shortcutsOff = [], shortcutRemedies = {} } = run;
   if (shortcutsOff.length === 0) return [];
   const isOne = shortcutsOff.length === 1;
@@ -37,46 +36,17 @@ export function shortcutAdvice(run: RunInfo, needs: readonly Need[] | null): str
     return `To switch ${which} on, ${remedy}.`;
   });
   const off = isOne ? `shortcut ${quoted(shortcutsOff)} is` : `shortcuts ${quoted(shortcutsOff)} are`;
-  return [
-    [`The ${off} off, which adds states.`, ...remedies, ...(needs === null ? [] : whyOff(run, needs))].join(
-      " ",
-    ),
-  ];
+  return [[`The ${off} off, which adds states.`, ...remedies].join(" ")];
 }
 
 function quoted(names: readonly string[]): string {
   return listed(names.map((name) => `"${name}"`));
 }
 
-/** Names the parameters that switch shortcuts off. A remedy already names its cause. */
-function whyOff(
-  { spec, parameters, shortcutsOff = [], shortcutRemedies = {} }: RunInfo,
-  needs: readonly Need[],
-): string[] {
-  const texts = needs.map(({ names, changes }) => {
-    const causes = Object.keys(changes).map((name) => `${name}=${parameters[name]}`);
-    return `${listed(causes)} ${causes.length === 1 ? "switches" : "switch"} ${quoted(names)} off.`;
-  });
-  const explained = [...Object.keys(shortcutRemedies), ...needs.flatMap(({ names }) => names)];
-  const others = shortcutsOff.filter((name) => !explained.includes(name));
-  return others.length === 0 ? texts : [...texts, `The code of ${spec} switches ${quoted(others)} off.`];
-}
-
-/** Says where to read on a model that is too large, if no remedy has passed a trial. */
-export function sizeAdvice({ declared }: RunInfo, result: SearchResult): Advice[] {
-  if (!isTooLarge(result)) return [];
-  if (declared.notation !== undefined) {
-    const reason = "Lower constants with --set, or add a CONSTRAINT or SYMMETRY to the configuration.";
-    return [{ reason, commands: [] }];
-  }
-  const path = documentPath("guides/RECIPES.md");
-  return [{ reason: `To shrink the model, see "Specs that are fast" in ${path}.`, commands: [], path }];
-}
-
 /** Names the code that has slowed the search down. Only an edit helps, so there is no command. */
-export function speedAdvice(result: SearchResult, variables: DeclaredModel["variables"] = []): Advice[] {
+export function slowCode({ run, result }: AdvisedCheck): Advice[] {
   const path = documentPath("guides/RECIPES.md");
-  return whySlow(result, path, variables).map((reason) => ({ reason, commands: [], path }));
+  return whySlow(result, path, run.declared.variables).map((reason) => ({ reason, commands: [], path }));
 }
 
 function whySlow(result: SearchResult, recipes: string, variables: DeclaredModel["variables"]): string[] {

@@ -5,9 +5,6 @@ import { accepts } from "./combinations/refuse.ts";
 import { FEATURE_ROWS, type GivenParameter } from "./option-table.ts";
 import type { CheckedOptions } from "./options.ts";
 
-/** The options and parameters of a command that may be advised. */
-export type Proposal = Pick<CheckedOptions, "given" | "parameters">;
-
 /** Sets parameters. A parameter that was given keeps its place and its option; `by` is the option of any other. */
 export function withValues(
   given: readonly GivenParameter[],

@@ -101,8 +101,8 @@ export interface CheckedOptions {
   readonly begunIn?: string;
   /** The command that repeats the run, if it cannot be derived from the options. */
   readonly command?: string;
-  /** Set if the caller prints the text report. Advice that only this report has is then worth its time. */
-  readonly printsText?: boolean;
+  /** Set if a failure gets the command of `diff`, which takes a thread to find. */
+  readonly advisesRepair?: boolean;
   /** The parameters of runs in which the spec holds (compare/repair.ts). Null prevents any comparison with a repair. */
   readonly holding?: readonly Readonly<Record<string, ParameterValue>>[] | null;
 }

@@ -15,6 +15,8 @@ import { freeAddressSpace } from "../../search/make-room.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { collectsLate } from "../../search/threads/late-collection.ts";
 import { hasIdleThreads } from "../../search/threads/pool.ts";
+import { advisedRun } from "../advice/advised-run.ts";
+import { advising } from "../advice/advising.ts";
 import type { SearchOnce } from "../attempts/run-attempts.ts";
 import { bundleSpec } from "../load/bundle-spec.ts";
 import { type VariablesRead, variablesRead } from "../load/content-hash.ts";
@@ -22,7 +24,6 @@ import type { CheckedOptions } from "../options/options.ts";
 import { withoutPass } from "../simulate/outcome.ts";
 import type { SearchedRow } from "../sizes/row.ts";
 import { type RowHooks, RowRunner } from "../sizes/row-runner.ts";
-import { adviserFor } from "./adviser.ts";
 import { secondsSince, type TimedRun, withWholeTime } from "./whole-time.ts";
 
 export interface FinishedRun
@@ -58,15 +59,19 @@ export async function checkHere(
   const spec = { file: displayPath(path), bundling, options: asked };
   try {
     if (collectsLate() && hasIdleThreads() && (await bundling).mayStartProcess) await freeAddressSpace();
-    await using adviser = adviserFor(path, bundling, asked, hooks.signal);
-    await using runner = new RowRunner(spec, { path, hooks, searchOnce, advising: adviser.advising });
+    await using runner = new RowRunner(spec, {
+      path,
+      hooks,
+      searchOnce,
+      advising: (own, options) => advising(own, options, bundling),
+    });
     const row = await decidingRow(runner);
     const { options, found, repeating } = row.last;
     // The time of a resumed search includes that of the earlier commands.
     const earlierSeconds = Math.max(0, found.seconds - secondsSince(began));
     const bundled = await bundling;
     const result = await runner.explain(row);
-    const run = await adviser.advised({ run: row.run, result, options, repeating });
+    const run = await advisedRun({ run: row.run, result, options, asked, repeating }, bundled, hooks.signal);
     const finished = {
       ...reported(run, asked.neverPasses ? withoutPass(result) : result, asked),
       internalError: found.failure?.kind === "internal" ? found.failure.message : null,

@@ -51,7 +51,6 @@ export async function findBugWithFaults(
   if (faults.length === 0 || !hasSafety(size)) return [];
   const row = await takeTurn(runner, size, { given: onlySafety(size), turn, faults }, cancelling);
   if (!hasViolation(row) && stopOf(row) !== "sample") return [];
-  runner.announce(row);
   return [row];
 }
 

@@ -10,7 +10,7 @@ import { planFor } from "../../search/plan/plan.ts";
 import { ANY } from "../../spec/faults/amounts.ts";
 import { fitting } from "../options/changes.ts";
 import type { CheckedOptions } from "../options/options.ts";
-import type { Profile } from "../trials/questions/profile.ts";
+import type { Profile } from "../questions/profile.ts";
 import { nullIfOfSpec } from "./implied-fault.ts";
 import { completeSpendsOf } from "./listed-row.ts";
 import { faultsToTry } from "./plan.ts";

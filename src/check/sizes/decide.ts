@@ -6,7 +6,7 @@ import { ACCEPTED, type Doubt, idOfDoubt } from "../../report/doubts.ts";
 import type { SizeRow, SizeTable } from "../../report/sizes.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { doubtsOfRow, hasGoalThatNoRowReaches, isSettled } from "./evidence.ts";
-import { completeSpendsOf, labelOf, listedRow, listedSteps } from "./listed-row.ts";
+import { completeSpendsOf, labelOf, listedRow, listedSteps, temporalIn } from "./listed-row.ts";
 import { doubtsOfOmitted } from "./omitted.ts";
 import { type EndedRow, hasFinding, holds, isRequired, isSearched, type SearchedRow } from "./row.ts";
 
@@ -39,9 +39,12 @@ function isEntry(row: SearchedRow): boolean {
 }
 
 export function sizesOf(rows: readonly EndedRow[], deciding: SearchedRow, asked: CheckedOptions): SizeTable {
+  const temporal = temporalIn(rows);
   const listed = rows.flatMap((row) => [
     ...(isSearched(row) ? listedSteps(row, row.run, completeSpendsOf(row), asked) : []),
-    row === deciding ? reportedRow(deciding, asked) : listedRow(row, asked),
+    row === deciding
+      ? asReported(listedRow(row, asked, temporal), deciding)
+      : listedRow(row, asked, temporal),
   ]);
   if (!judgementOf(deciding.result).isPass) return { rows: listed, settled: [], doubts: [] };
   const searched = rows.filter(isSearched);
@@ -67,7 +70,7 @@ function withSize(doubt: Doubt, label: string): Doubt {
 }
 
 /** A goal that a row has missed fails it only now that no other row has reached it. */
-function reportedRow(row: SearchedRow, asked: CheckedOptions): SizeRow {
+function asReported(listed: SizeRow, row: SearchedRow): SizeRow {
   const isUnreached = judgementOf(row.result).verdict === "unreached";
-  return { ...listedRow(row, asked), ...(isUnreached && { outcome: "unreached" }), isReported: true };
+  return { ...listed, ...(isUnreached && { outcome: "unreached" }), isReported: true };
 }

@@ -78,12 +78,8 @@ async function searchPlanned(
   ends: Ends,
 ): Promise<EndedRow[]> {
   const { row } = planned;
-  const rows =
-    "options" in row
-      ? await searchRow(runner, row, main, ends).catch((error) => afterRefusal(runner, planned, error))
-      : [row];
-  if (!ends.cancelling.aborted) for (const one of rows) runner.announce(one);
-  return rows;
+  if (!("options" in row)) return [row];
+  return searchRow(runner, row, main, ends).catch((error) => afterRefusal(runner, planned, error));
 }
 
 async function searchRow(

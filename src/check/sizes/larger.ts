@@ -156,14 +156,9 @@ class Look {
       if (row.role === "larger" && !isSearched(row) && row.isRefusedBySpec) continue;
       if (holds(row) && countOf(row as SearchedRow) !== countOf(this.#main)) ended.push(changes);
       if (stopOf(row) === "states" && !isLast) this.#unfinished.push(changes);
-      else this.#list(row);
+      else this.#rows.push(row);
     }
     return ended;
-  }
-
-  #list(row: EndedRow): void {
-    this.#rows.push(row);
-    this.#runner.announce(row);
   }
 
   /** A larger size cannot end with less work than the pass. */

@@ -3,6 +3,7 @@
 import { listed } from "../../base/text/layout.ts";
 import { conclusionOf } from "../../report/conclusion.ts";
 import { storedOf } from "../../report/counts.ts";
+import { checksOf } from "../../report/coverage.ts";
 import { isTemporal } from "../../report/lasso.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SizeRow } from "../../report/sizes.ts";
@@ -13,7 +14,11 @@ import { type EndedRow, hasFailed, isSearched, type PlannedRow, type SearchedRow
 /** A row names at most this many properties. */
 const NAMES_MAX = 2;
 
-export function listedRow(row: EndedRow, asked: CheckedOptions): SizeRow {
+/** `--only safety` checks deadlocks too. */
+const WITHOUT_DEADLOCKS = "safety, not deadlocks";
+
+/** `temporal` has the temporal properties of all rows. Another size may declare more of them. */
+export function listedRow(row: EndedRow, asked: CheckedOptions, temporal = temporalIn([row])): SizeRow {
   const { role, name } = row;
   const about = { role, ...(name !== undefined && { name }), label: labelOf(row, asked) };
   if (!isSearched(row))
@@ -27,13 +32,14 @@ export function listedRow(row: EndedRow, asked: CheckedOptions): SizeRow {
   const { run, result } = row;
   const { properties, deadlocks } = conclusionOf(run, result).notChecked;
   const outcome = outcomeOf(row);
-  const scope = outcome === "holds" ? scopeOf(row, properties) : null;
+  const scope = outcome === "holds" ? scopeOf(row, temporal) : null;
   return {
     ...about,
     parameters: run.parameters,
     outcome,
     size: sizeOf(row),
     notChecked: { properties, deadlocks },
+    ...(outcome === "holds" && { checks: checksOf(run, result) }),
     ...(scope !== null && { scope }),
     ...(stopOf(row) === "states" && { reachedLimit: true }),
     ...(row.impliedFaults?.length && { impliedFaults: row.impliedFaults }),
@@ -56,7 +62,7 @@ export function listedSteps(
     label: valuesInWords(run, asked.parameters),
     outcome: "holds",
     spendsMax: steps.from + at,
-    scope: `safety only, up to ${steps.from + at} ${listed(run.budgets)} in all`,
+    scope: `${WITHOUT_DEADLOCKS}, for up to ${steps.from + at} ${listed(run.budgets)} in all`,
   }));
 }
 
@@ -103,18 +109,29 @@ function sizeOf({ result, steps }: SearchedRow): NonNullable<SizeRow["size"]> {
   return { count: simulation.steps + (simulation.finder?.steps ?? 0), unit: "step" };
 }
 
-/** Says what a pass has left out. A goal makes no claim about all states, so it does not count. */
-function scopeOf({ run }: SearchedRow, notChecked: readonly string[]): string | null {
-  const omitted = run.declared.properties.filter(
-    (one) => notChecked.includes(one.name) && one.kind !== "reachable",
-  );
-  const temporal = run.declared.properties.filter(({ kind }) => isTemporal(kind));
-  const isSafety = !run.deadlockChecked && temporal.every((one) => omitted.includes(one));
-  const others = isSafety ? omitted.filter((one) => !temporal.includes(one)) : omitted;
-  if (isSafety && others.length === 0) return "safety only";
-  if (isSafety && run.selected?.filter?.only === "guarantees") return "guarantees only";
-  const names = others.length > NAMES_MAX ? [`${others.length} properties`] : others.map(({ name }) => name);
-  if (isSafety) return `safety only, without ${listed(names)}`;
-  const all = [...(run.deadlockChecked ? [] : ["deadlocks"]), ...names];
-  return all.length === 0 ? null : `${listed(all)} not checked`;
+export function temporalIn(rows: readonly EndedRow[]): string[] {
+  const declared = rows.filter(isSearched).flatMap(({ run }) => run.declared.properties);
+  return [...new Set(declared.filter(({ kind }) => isTemporal(kind)).map(({ name }) => name))];
+}
+
+/** Says what a pass has checked; null if that is everything. A goal makes no claim about all states, so it does not count. */
+function scopeOf({ run, result }: SearchedRow, temporal: readonly string[]): string | null {
+  const { properties: notChecked } = conclusionOf(run, result).notChecked;
+  const declared = run.declared.properties.filter(({ kind }) => kind !== "reachable").map(({ name }) => name);
+  const checked = declared.filter((name) => !notChecked.includes(name));
+  const omitted = [...new Set([...declared, ...temporal])].filter((name) => !checked.includes(name));
+  const butDeadlocks = run.deadlockChecked ? " only" : ", not deadlocks";
+  if (omitted.length === 0 && (run.deadlockChecked || temporal.length > 0))
+    return run.deadlockChecked ? null : "all but deadlocks";
+  const isSame = (names: readonly string[]): boolean =>
+    new Set(names).symmetricDifference(new Set(omitted)).size === 0;
+  if (isSame(temporal)) return `safety${butDeadlocks}`;
+  if (checked.length === 0) return run.deadlockChecked ? "deadlocks only" : "no property";
+  if (checked.length === temporal.length && checked.every((name) => temporal.includes(name)))
+    return `liveness${butDeadlocks}`;
+  if (run.selected?.filter?.only === "guarantees" && run.selected.filter.skipped.length === 0)
+    return `guarantees${butDeadlocks}`;
+  if (checked.length <= NAMES_MAX) return listed(checked) + butDeadlocks;
+  const names = omitted.length > NAMES_MAX ? [`${omitted.length} properties`] : omitted;
+  return `all but ${listed([...names, ...(run.deadlockChecked ? [] : ["deadlocks"])])}`;
 }

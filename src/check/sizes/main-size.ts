@@ -5,8 +5,8 @@
 import { storedOf } from "../../report/counts.ts";
 import { largestInWords } from "../../report/text/sizes-text.ts";
 import { fitting } from "../options/changes.ts";
+import type { Profile } from "../questions/profile.ts";
 import { exhaustiveOptions } from "../simulate/spent/spent.ts";
-import type { Profile } from "../trials/questions/profile.ts";
 import { findBug, findBugOnce, findBugWithFaults } from "./bug-finder.ts";
 import { Climb } from "./climb.ts";
 import { fallbackRows } from "./fallback.ts";
@@ -128,15 +128,10 @@ class LargeSize {
     return rows;
   }
 
-  async #smaller(): Promise<EndedRow[]> {
-    const rows: EndedRow[] = [];
+  #smaller(): Promise<EndedRow[]> {
     const actions = expectedActions(this.#size);
     const request = { role: "smaller", actions, excludesItself: true, cancelling: this.#signal } as const;
-    for await (const row of smallerSizes(this.#runner, this.#size, request)) {
-      rows.push(row);
-      this.#runner.announce(row);
-    }
-    return rows;
+    return Array.fromAsync(smallerSizes(this.#runner, this.#size, request));
   }
 
   /** If the size may be out of reach, says so, and gives the bug finder a longer turn with the faults. */

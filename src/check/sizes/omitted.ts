@@ -57,7 +57,6 @@ export async function searchOmitted(runner: RowSource, rows: readonly EndedRow[]
         isSearched(one) && isDeepStrictEqual(one.run.parameters, covering.run.parameters);
       if (added.slice(first).some(isSame)) continue;
       added.push(covering);
-      runner.announce(covering);
       // A larger size would be undecided too.
       const isUndecided = stopOf(covering) === "bounds";
       if (isUndecided) added.push(...(await testProgress(runner, covering)));

@@ -85,9 +85,9 @@ function plannedOf(check: DeclaredCheck, asked: CheckedOptions, run: RunInfo): P
     values,
   });
   if (namesMoreNodes(check.entry, valuesOf(asked.parameters).nodes))
-    return skipped("it has more nodes than the main size");
+    return skipped("more nodes than the main size");
   const selection = jointSelection(run, asked.search.properties, own.search.properties);
-  if (selection === null) return skipped("it has none of the properties that the command selects");
+  if (selection === null) return skipped("none of the selected properties");
   const given = { ...jointOptions(asked.given, own.given), ...selection };
   const claimsNothing = check.entry.maxStates !== undefined;
   const options = rowOptions(

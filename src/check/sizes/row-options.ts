@@ -23,7 +23,7 @@ export function rowOptions(
   given: CheckedOptions["given"],
   changes: readonly GivenParameter[] = [],
 ): CheckedOptions {
-  const { caller, files, texts, holding, printsText, skipsLowering, sizes, search } = from;
+  const { caller, files, texts, holding, advisesRepair, skipsLowering, sizes, search } = from;
   const { maxSeconds, maxStates } = given;
   const options = checkOptions({ ...decisive(given), maxSeconds, maxStates }, caller);
   const { workers, others, memoryBytesMax } = search;
@@ -35,7 +35,7 @@ export function rowOptions(
     ...{ parameters, files, hasOtherParameters: true, sizes: sizes! },
     ...(texts && { texts }),
     ...(holding !== undefined && { holding }),
-    ...(printsText && { printsText }),
+    ...(advisesRepair && { advisesRepair }),
     ...(skipsLowering && { skipsLowering }),
     ...(purpose !== "verdict" && { keepsShortcuts: true }),
     search: {

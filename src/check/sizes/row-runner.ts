@@ -20,16 +20,15 @@ import { describeRun, explainResult } from "../explain/explain.ts";
 import { decisive } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import type { SpecToCheck } from "../prepare/unloaded-spec.ts";
-import type { Profile } from "../trials/questions/profile.ts";
-import { Trials } from "../trials/trials.ts";
-import { NO_MEMORY } from "../trials/tried.ts";
+import { ask, NO_MEMORY } from "../questions/ask.ts";
+import type { Profile } from "../questions/profile.ts";
 import { isLarge } from "./forecast.ts";
 import { Lanes, type WorkerShare } from "./lanes.ts";
 import { completeSpendsOf, listedRow, listedSteps, valuesInWords } from "./listed-row.ts";
 import {
   type EndedRow,
   hasAnyRounds,
-  isSearched,
+  holds,
   type PlannedRow,
   type SearchedRow,
   type SizedCheck,
@@ -48,7 +47,7 @@ const PROFILE_SECONDS_MAX = 600;
 const SECONDS_MIN = 0.01;
 
 export interface RowHooks extends SearchHooks {
-  /** Called for each row as soon as it is decided, if the check searches several sizes. */
+  /** Called for each smaller size that holds, if the main size is too large for the ordinary search. */
   readonly onSize?: (row: SizeRow) => void;
 }
 
@@ -75,8 +74,6 @@ export class RowRunner {
   readonly #running: RunningRow[] = [];
   readonly #all: RunningRow[] = [];
   readonly #progresses: FailureProgress[] = [];
-  /** A searched row counts by its result, because the scheduler may copy the row. */
-  readonly #announced = new Set<SearchResult | SkippedRow>();
   readonly #explained = new Map<SearchResult, Promise<SearchResult>>();
   readonly #profiles = new Map<string, Promise<Profile | null>>();
   readonly #ending = new AbortController();
@@ -120,13 +117,11 @@ export class RowRunner {
     return this.start(row, cancelling).done.catch((error) => skippedFor(row, error));
   }
 
-  /** Gives a decided row to the caller, once. */
-  announce(row: EndedRow): void {
-    const key = isSearched(row) ? row.result : row;
-    if (this.asked.sizes !== "several" || this.#announced.has(key)) return;
-    this.#announced.add(key);
-    if (isSearched(row)) this.#announceSteps(row, row.run, completeSpendsOf(row));
-    this.#setting.hooks.onSize?.(listedRow(row, this.asked));
+  /** Gives the caller a row that holds, because the verdict may be far off. */
+  announce(row: SearchedRow): void {
+    this.#announceSteps(row, row.run, completeSpendsOf(row));
+    if (this.asked.sizes === "several" && holds(row))
+      this.#setting.hooks.onSize?.(listedRow(row, this.asked));
   }
 
   /** Adds a lasting line to the progress. `obstacle` names the code that rules out a faster method, or is empty. */
@@ -178,11 +173,14 @@ export class RowRunner {
   }
 
   async #profile({ run, options }: SizedCheck): Promise<Profile | null> {
-    const { path, hooks } = this.#setting;
+    const { hooks } = this.#setting;
     const signal = AbortSignal.any([this.#ending.signal, hooks.signal ?? []].flat());
-    const trials = new Trials({ path, bundling: this.#spec.bundling, options, run }, signal);
     const secondsMax = Math.max(SECONDS_MIN, Math.min(PROFILE_SECONDS_MAX, this.#secondsLeft));
-    const tried = await trials.ask("profile", null, secondsMax);
+    const tried = await ask(
+      { bundling: this.#spec.bundling, options, run, signal, secondsMax },
+      "profile",
+      null,
+    );
     if (tried.outcome === "answered") return tried.answer;
     if (signal.aborted) return null;
     if (tried.outcome === "refused") throw new UserError(EXIT.spec, `in another size: ${tried.because}`);

@@ -39,7 +39,6 @@ export async function searchSizes(runner: RowRunner, main: RunningRow, run: RunI
   }
   if (!judgementOf(decidingRow(rows).result).isPass && rows.length === 1 && rows[0].role === "main")
     return decidingRow(rows);
-  for (const row of rows) runner.announce(row);
   const entries = rows.filter(({ role }) => role === "declared" || role === "smaller");
   if (passes() && expectsPass(runner)) rows.push(...(await searchOmitted(runner, rows)));
   const hasMainSize = !rows.some((row) => row.role === "main" && "isLost" in row);
@@ -47,7 +46,6 @@ export async function searchSizes(runner: RowRunner, main: RunningRow, run: RunI
     rows.push(...(await searchLarger(runner, mainRow(rows)!, entries)));
   if (passes() && sizes === "several") rows.push(...(await searchForEvidence(runner, mainRow(rows)!, rows)));
   await runner.cancelAll();
-  for (const row of rows) runner.announce(row);
   return reportedRow(runner, rows);
 }
 

@@ -13,18 +13,15 @@ const WORK_MAX = 8;
 
 /** Tests the progress, and then raises the bounds. A size with higher bounds contains the row's, so its pass takes that place. */
 export async function searchUndecided(runner: RowSource, row: SearchedRow): Promise<EndedRow[]> {
-  runner.announce(row);
   const tested = await testProgress(runner, row);
   const higher =
     tested.some(hasFailed) || runner.asked.sizes !== "several" ? {} : await higherBounds(runner, row);
   if (Object.keys(higher).length === 0) return tested;
-  runner.announce(tested[0]);
   const options = rowOptions(row.options, "verdict", decisive(row.options.given), changesOf(higher));
   const raised = await runner.attempt({ role: "larger", options, workMax: WORK_MAX });
   if (!isSearched(raised) || hasFailed(raised)) return [...tested, raised];
   if (holds(raised))
     return [...tested, { ...raised, role: row.role, ...(row.name && { name: row.name }), decides: row }];
-  runner.announce(raised);
   return [...tested, raised, ...(await testProgress(runner, raised))];
 }
 

@@ -16,7 +16,8 @@ import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { withWholeTime } from "../../check/run/whole-time.ts";
 import { progressLine } from "../../report/progress/progress.ts";
 import type { SizeRow } from "../../report/sizes.ts";
-import { sizeRowLines } from "../../report/text/sizes-text.ts";
+import { labelled } from "../../report/text/labels.ts";
+import { sizeRowText } from "../../report/text/sizes-text.ts";
 import type { SearchHooks } from "../../search/options.ts";
 import type { Progress } from "../../search/result.ts";
 import { reportingFailure } from "./failed-reports.ts";
@@ -67,7 +68,7 @@ export async function checkAndReport(
         ...withSizes(allowingReduce(adjust?.(options) ?? options), options.expect === null),
         // The graph shows one model.
         ...(graphFile !== undefined && { sizes: "one" }),
-        printsText: hasText(json, targets),
+        advisesRepair: true,
       }),
       onEnding: stopHandlingInterrupts,
       onSize,
@@ -107,11 +108,9 @@ export async function runAndReport(
     progress.clear();
     if (!quiet) process.stderr.write(`dscheck: ${line}\n`);
   };
-  let rowCount = 0;
   const onSize = (row: SizeRow): void => {
-    if (json || quiet) return;
     progress.clear();
-    process.stdout.write(`${sizeRowLines(row, rowCount++ === 0, width()).join("\n")}\n`);
+    if (!quiet) process.stderr.write(`${labelled("So far", [sizeRowText(row)], width()).join("\n")}\n`);
   };
   interruptible();
   const checked = await reportingFailure(given, targets, async () => {
@@ -137,16 +136,10 @@ export async function runAndReport(
   const printed = await writeReports(targets, input, (sentence) => written.push(sentence));
   const { textOfRun } = await import("../../report/formats/kinds.ts");
   const isSummary = quiet || log?.replacesDetails === true;
-  const style = { paint: paint(), width: width(), quiet: isSummary, written, omitsSizes: rowCount > 0 };
-  if (rowCount > 0) await print("\n");
+  const style = { paint: paint(), width: width(), quiet: isSummary, written };
   if (log !== undefined) await print(log.beforeReport(checked));
   await print((json ? jsonText(checked.report) : await textOfRun(input, style)) + printed);
   return checked;
-}
-
-/** Returns whether a run prints or writes the text report. */
-export function hasText(json: boolean, targets: readonly Target[]): boolean {
-  return !json || targets.some(({ kind }) => kind === "text");
 }
 
 /** Throws a UserError if an output option would have no effect. */

@@ -7,9 +7,9 @@ import { scenarioOf } from "../../report/claim.ts";
 import type { FailureNow, ShownRun } from "../../report/formats/page-data.ts";
 import { format, formatMessage, MESSAGE_WORDS } from "../../report/itf.ts";
 import { useNotation } from "../../report/notation.ts";
+import { headline } from "../../report/text/headline.ts";
 import {
   changeText,
-  headline,
   stateLines,
   stepLines,
   type TextOptions,

@@ -14,7 +14,7 @@ import { typeRequest } from "../../check/types/type-request.ts";
 import type { ClusterStorage } from "../../spark/setup/partitions.ts";
 import type { SparkDriverOptions } from "../../spark/spark-driver.ts";
 import { sparkSearch } from "../../spark/spark-search.ts";
-import { hasText, runAndReport } from "../check/check-command.ts";
+import { runAndReport } from "../check/check-command.ts";
 import { continuedOnSpark } from "./next-command.ts";
 
 /** The default of --max-memory for each process that expands states. Spark runs one process per concurrent task. */
@@ -37,7 +37,7 @@ export async function sparkCommand(given: CommandArguments, json: boolean): Prom
       ...checked,
       search: { ...checked.search, memoryBytesMax, audit: false, auditsIgnore: false },
       isOnCluster: true,
-      printsText: hasText(json, targets),
+      advisesRepair: true,
     };
     const path = specPath(given.spec!);
     const search = sparkSearch(spark, storage, notify);

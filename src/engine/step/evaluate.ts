@@ -17,7 +17,7 @@ import { stackOf, withLongStacks } from "./stack.ts";
 import { attemptedStep, boundText, callText } from "./step-text.ts";
 import { type Parts, readerOf, type Stepper } from "./stepper.ts";
 import { falseConjunctIn } from "./subformulas.ts";
-import type { ReadValue, Violation, ViolationKind } from "./trace.ts";
+import type { Itf, ReadValue, Violation, ViolationKind } from "./trace.ts";
 
 export interface EvaluatedFailure
   extends Pick<
@@ -194,10 +194,10 @@ export function readValues(
   return [...new Map([...values, ...byWriter].map((one) => [keyOf(one), one])).values()];
 }
 
-/** The writers of a list's items are sought among this many of its last writes. */
+/** The writers of a collection's items are sought among this many of its last writes. */
 const LIST_WRITES_MAX = 50;
 
-/** Returns the step that wrote each item of the list in the state `at`. Returns null for other values, and at the limit. */
+/** Returns the step that wrote each item of the collection in the state `at`. Returns null for other values, and at the limit. */
 function itemWriters(
   stepper: Stepper,
   states: readonly Parts[],
@@ -206,18 +206,25 @@ function itemWriters(
 ): number[] | null {
   const itemsAt = (state: number): string[] => {
     const { value } = shownAt(stepper, states[state], read.slot, read.field);
-    return Array.isArray(value) ? value.map((item) => JSON.stringify(item)) : [];
+    return itemsOf(value).map((item) => JSON.stringify(item));
   };
   const items = itemsAt(at);
   const writers = items.map(() => 0);
   for (let writer = at, count = 0; writer > 0 && writers.includes(0); count++) {
     if (count === LIST_WRITES_MAX) return null;
-    const earlier = itemsAt(writer - 1);
+    const earlier = new Set(itemsAt(writer - 1));
     for (const [index, item] of items.entries())
-      if (writers[index] === 0 && earlier[index] !== item) writers[index] = writer;
+      if (writers[index] === 0 && !earlier.has(item)) writers[index] = writer;
     writer = writerOf(stepper, states, writer - 1, read);
   }
   return items.length === 0 ? null : writers;
+}
+
+/** An item of a list includes its position. */
+function itemsOf(value: Itf): readonly Itf[] {
+  if (Array.isArray(value)) return value.map((item, index) => [index, item]);
+  const collection = value as { readonly "#set"?: Itf[]; readonly "#map"?: Itf[] } | null;
+  return collection?.["#set"] ?? collection?.["#map"] ?? [];
 }
 
 /** Returns the name and value of a slot or field as traces show them. For TLA+ specs, `field` is ignored. */

@@ -8,9 +8,11 @@ import {
 } from "../../spec/linearizable/monitor.ts";
 import { type Channel, SENDING, type StateVariable } from "../../spec/state/state-variable.ts";
 import type { Id } from "../../spec/values/ids.ts";
-import { applied } from "../evaluation/evaluate-spec.ts";
+import { applied, evaluateAction } from "../evaluation/evaluate-spec.ts";
+import { partsOf, Recorder } from "../evaluation/observe.ts";
 import { toItf } from "../itf.ts";
 import { initialChoice, stepChoice } from "./choice.ts";
+import { readValues } from "./evaluate.ts";
 import {
   actionName,
   argumentsOf,
@@ -19,7 +21,7 @@ import {
   NO_MESSAGES,
   type StepMessages,
 } from "./step-text.ts";
-import type { Parts, Stepper, Successor } from "./stepper.ts";
+import { type Parts, readerOf, type Stepper, type Successor } from "./stepper.ts";
 import { guessedMessagesIn, innerActionIn } from "./subformulas.ts";
 import type { OperationEvent, ReadValue, TraceMessage, TraceStep } from "./trace.ts";
 import { BLANK_STEP, writersOf } from "./trace.ts";
@@ -30,6 +32,7 @@ export function traceStep(stepper: Stepper, step: number, made: Successor | null
     ...(made === null ? BLANK_STEP : actionStep(stepper, made)),
     ...(made && innerActionIn(stepper, made)),
     ...(made && guessedMessagesIn(stepper, made)),
+    ...(made && recordedIn(stepper, made)),
     step,
     state: stepper.stateOf(parts),
     enabled: enabledIn(stepper, parts),
@@ -55,6 +58,23 @@ export function actionStep(stepper: Stepper, made: Successor): TraceStep {
     ...messages,
     ...(messages.discarded.some((one) => !made.ignored.includes(one)) && { discardsItself: true }),
     ...operationsOf(stepper, made),
+  };
+}
+
+/** A property sees only the history, so the values behind an event explain its failure. A library's events are dscheck's own. */
+function recordedIn(stepper: Stepper, made: Successor): Pick<TraceStep, "recorded" | "read"> {
+  const { model } = stepper;
+  const events = made.operations.filter(({ kind, code }) => code === "record" && !model.monitors.has(kind));
+  if (events.length === 0 || model.driverHooks !== null) return {};
+  const recorder = new Recorder();
+  const message = made.instance.action.receive === null ? null : made.argument;
+  evaluateAction(made.instance, message, partsOf(readerOf(made.from)), recorder);
+  return {
+    recorded: events.map(({ kind, operand }) => ({ history: kind.name, event: toItf(operand) })),
+    read: readValues(stepper, [made.from], recorder.reads, "action").map(({ what, value }) => ({
+      what,
+      value,
+    })),
   };
 }
 

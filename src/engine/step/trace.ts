@@ -77,6 +77,10 @@ export interface TraceStep {
   readonly doubled: readonly TraceMessage[];
   /** The calls and ends of operations that the step marked for an `m.linearizable`; absent if none. */
   readonly operations?: readonly OperationEvent[];
+  /** The events that the step recorded in histories; absent if none. */
+  readonly recorded?: readonly { readonly history: string; readonly event: Itf }[];
+  /** The values that a step with `recorded` read. */
+  readonly read?: readonly Pick<ReadValue, "what" | "value">[];
   /** The texts of the steps that are enabled in `state`, such as `Timeout(n1)`. */
   readonly enabled: readonly string[];
   /** Whether the step is marked `*`: it last wrote a value that the failure read, or it is a main cause. */
@@ -127,7 +131,7 @@ export interface ReadValue {
   readonly value: Itf;
   /** The step that last wrote the value; 0 if it is still the initial value. */
   readonly writtenAt: number;
-  /** For a list whose items come from several steps: the step that wrote each item. Absent after very many writes. */
+  /** For a list, set or map whose items come from several steps: the step that wrote each item. Absent after very many writes. */
   readonly itemsWrittenAt?: readonly number[];
 }
 

@@ -37,8 +37,8 @@ import type { Shortcuts } from "../shortcuts.ts";
 import type { SizeRow } from "../sizes.ts";
 import { storyOf } from "../story.ts";
 import { violatedBy } from "../text/findings.ts";
+import { headline } from "../text/headline.ts";
 import { summaryOf } from "../text/summary.ts";
-import { headline } from "../text/trace-text.ts";
 import type { TypeCheck } from "../type-check.ts";
 import { scenarioFile } from "./scenario.ts";
 

@@ -18,10 +18,10 @@ import { afterLast, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { inNotation, stepName } from "../notation.ts";
 import { placeOf, type RunInfo, whyNotChecked } from "../run-info.ts";
 import { storyOf } from "../story.ts";
+import { headline } from "../text/headline.ts";
 import { resizedInWords } from "../text/simulation-text.ts";
 import { readSummaries } from "../text/step-summary.ts";
 import { summaryText } from "../text/summary.ts";
-import { headline } from "../text/trace-text.ts";
 import { isError, skippingInWords, verdictInWords } from "../text/verdict-text.ts";
 import type { ReportInput } from "./report-input.ts";
 

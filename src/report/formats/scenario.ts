@@ -8,7 +8,7 @@ import { recordFields } from "../itf.ts";
 import { deliveredIn } from "../library.ts";
 import { inNotation } from "../notation.ts";
 import type { RunInfo } from "../run-info.ts";
-import { headline } from "../text/trace-text.ts";
+import { headline } from "../text/headline.ts";
 import { choiceFields, comment, literal } from "./literals.ts";
 
 export function scenarioFile(run: RunInfo, violation: Violation, specPath: string): string {

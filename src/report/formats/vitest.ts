@@ -7,7 +7,7 @@ import { claimOf } from "../claim.ts";
 import { inNotation } from "../notation.ts";
 import type { RunInfo } from "../run-info.ts";
 import { isAbsolute, uriOf } from "../source-root.ts";
-import { headline } from "../text/trace-text.ts";
+import { headline } from "../text/headline.ts";
 import { choiceFields, comment, key, literal, text } from "./literals.ts";
 import { effectLines } from "./replay-json.ts";
 

@@ -9,23 +9,27 @@ import type { Advice, Expected, RunInfo } from "../run-info.ts";
 import {
   assumptionsInWords,
   boundsInWords,
+  checkedInRows,
   checkedInWords,
   coverageInWords,
   methodInWords,
   shortcutsInWords,
 } from "./coverage-text.ts";
-import { faultsOfRun, lacksFaults } from "./faults-text.ts";
+import { faultsBesideTable, faultsOfRun, lacksFaults } from "./faults-text.ts";
 import type { Paragraph } from "./labels.ts";
 import { pathsInWords } from "./paths-text.ts";
 import { noveltyInWords, resizedInWords, walksInWords } from "./simulation-text.ts";
-import { sizesInWords } from "./sizes-text.ts";
+import { leftOutInWords, originInWords, tabledRows, triedInWords } from "./sizes-text.ts";
 import { sparkInWords } from "./spark-text.ts";
 import { refutingInWords, roundsInWords } from "./unlimited-text.ts";
 import { isError, verdictParagraphs } from "./verdict-text.ts";
 
 /** The paragraphs of each line. A line without paragraphs is omitted. */
 export type ClaimParagraphs = Readonly<
-  Record<"checked" | "bounds" | "faults" | "assumed" | "search" | "verdict", readonly Paragraph[]>
+  Record<
+    "checked" | "bounds" | "faults" | "tried" | "leftOut" | "assumed" | "search" | "verdict",
+    readonly Paragraph[]
+  >
 >;
 
 export function claimParagraphs(
@@ -37,18 +41,26 @@ export function claimParagraphs(
   const conclusion = conclusionOf(run, result);
   // A counterexample is valid whatever the bounds are. They matter only if some property is said to hold.
   const hasScope = !compact || result.violations.length === 0 || conclusion.claimsAbsence;
+  const rows = tabledRows(run, result);
+  const isTabled = compact && rows.length > 0;
   const assumed = assumptionsInWords(run, conclusion, compact);
   const caveats = caveatsInWords(run, result, conclusion, assumed.length > 0);
-  const ofSizes = run.sizes === undefined ? [] : sizesInWords(run.sizes, conclusion.isPass);
+  const ofSizes = run.sizes === undefined ? [] : originInWords(run.sizes, conclusion.isPass);
+  const hasOtherRows = compact && run.sizes !== undefined && result.violations.length === 0;
   return {
-    checked: [...(compact ? checkedInWords(run, result) : []), ...coverageInWords(run, result, compact)],
-    bounds: hasScope ? boundsInWords(run, result, compact) : [],
-    faults: hasScope ? faultsOfRun(run, result, compact) : [],
+    checked:
+      isTabled && conclusion.isPass
+        ? [...checkedInRows(run, result), ...coverageInWords(run, result, compact)]
+        : [...(compact ? checkedInWords(run, result) : []), ...coverageInWords(run, result, compact)],
+    bounds: hasScope && !isTabled ? boundsInWords(run, result, compact) : [],
+    faults: isTabled ? faultsBesideTable(run, result) : hasScope ? faultsOfRun(run, result, compact) : [],
+    tried: hasOtherRows ? triedInWords(run.sizes!) : [],
+    leftOut: hasOtherRows && conclusion.isPass ? leftOutInWords(run, result) : [],
     assumed:
       assumed.length === 0
         ? []
         : [`but not checked: ${assumed.join("; ")}`, ...(compact ? [] : shortcutsInWords(run))],
-    search: searchInWords(run, result, compact),
+    search: isTabled ? limitsOfSearch(run, result) : searchInWords(run, result, compact),
     verdict: [
       ...verdictParagraphs(run, result),
       ...(ofSizes.length === 0 ? [] : [ofSizes.join(" ")]),
@@ -86,8 +98,12 @@ function caveatsInWords(
     isOnlyError && !claimsAbsence && "This error does not say whether the properties hold.",
     (isPass || kind === "nothing-found") &&
       lacksFaults(run, result) &&
-      `No faults were injected${run.sizes ? " in the main size" : ""}.`,
-    hasAssumptions && kind !== "stopped" && `${assuming} on the assumptions above.`,
+      tabledRows(run, result).length === 0 &&
+      "No faults were injected.",
+    hasAssumptions &&
+      kind !== "stopped" &&
+      tabledRows(run, result).length === 0 &&
+      `${assuming} on the assumptions above.`,
   ].filter((sentence) => sentence !== false);
 }
 
@@ -112,6 +128,11 @@ export function adviceInWords(advice: readonly Advice[]): Paragraph[] {
     reason,
     ...commands.map((command) => ({ code: `  ${command}` })),
   ]);
+}
+
+/** Beside a table, the method of one row is of no interest. Only what limits the verdict remains. */
+function limitsOfSearch(run: RunInfo, result: SearchResult): Paragraph[] {
+  return [...searchRemarks(run, result), ...methodInWords(run, result, true)];
 }
 
 function searchInWords(run: RunInfo, result: SearchResult, compact: boolean): Paragraph[] {

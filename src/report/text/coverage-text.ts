@@ -4,7 +4,9 @@ import { grouped, listed, plural } from "../../base/text/layout.ts";
 import type { BoundResult, PropertyResult, SearchResult } from "../../search/result.ts";
 import { assumedOfShortcuts, hideNothing, quoted } from "../assumptions.ts";
 import { type Conclusion, conclusionOf } from "../conclusion.ts";
+import { coverageOf } from "../coverage.ts";
 import { neverEnabledOf } from "../doubts-of-check.ts";
+import { idsInWords, limitInWords } from "../limits.ts";
 import { dependencyText, isLeftOut, type RunInfo, reduceOption, unsoundShortcut } from "../run-info.ts";
 import type { Shortcuts } from "../shortcuts.ts";
 
@@ -12,28 +14,65 @@ function named({ properties }: SearchResult, verdict: PropertyResult["verdict"])
   return properties.filter((property) => property.verdict === verdict).map(({ name }) => name);
 }
 
-function firstFew(names: readonly string[]): string {
-  return listed(names.length <= 3 ? names : [...names.slice(0, 2), `${names.length - 2} more properties`]);
+/** A packaged protocol has dozens of properties. */
+const NAMES_MAX = 10;
+
+/** Names all properties, unless there are many. Those of the user's own file are never hidden. */
+function firstFew({ declared, file }: RunInfo, names: readonly string[]): string {
+  const own = declared.properties.filter(
+    ({ name, location }) => names.includes(name) && location?.file === file,
+  );
+  const shown = own.length === 0 ? names.slice(0, 1) : own.map(({ name }) => name);
+  const hidden = names.length - shown.length;
+  return listed(names.length <= NAMES_MAX || hidden < 2 ? names : [...shown, `${hidden} more properties`]);
+}
+
+function holdInWords(run: RunInfo, names: readonly string[]): string {
+  return `${firstFew(run, names)} ${names.length === 1 ? "holds" : "hold"}`;
+}
+
+function goalsInWords(reached: readonly string[]): string {
+  const goals = reached.length > GOALS_MAX ? `${grouped(reached.length)} goals` : listed(reached);
+  return `${goals} ${reached.length === 1 ? "is" : "are"} reachable`;
+}
+
+const GOALS_MAX = 3;
+
+/** Summarizes the properties of all rows of a pass. The table says which row has checked which. */
+export function checkedInRows(run: RunInfo, result: SearchResult): string[] {
+  const { properties, reached, deadlocks } = coverageOf(run, result);
+  const { inAll, inSome } = properties;
+  const isMany = inAll.length + inSome.length > NAMES_MAX || inAll.length === 0;
+  const where = deadlocks === "some" ? " where checked" : "";
+  const parts = [
+    ...(isMany && inSome.length > 0
+      ? [`${holdInWords(run, [...inAll, ...inSome])} where checked`]
+      : [
+          ...(inAll.length === 0 ? [] : [holdInWords(run, inAll)]),
+          ...(inSome.length === 0 ? [] : [`${holdInWords(run, inSome)} where checked`]),
+        ]),
+    ...(reached.length === 0 ? [] : [goalsInWords(reached)]),
+    ...(deadlocks === "none" ? [] : [noDeadlock(result, where)]),
+  ];
+  return parts.length === 0 ? [] : [parts.join("; ")];
 }
 
 /** Summarizes the table of properties. */
 export function checkedInWords(run: RunInfo, result: SearchResult): string[] {
   if (result.sampled !== undefined) {
     const tested = result.violations.length === 0 ? (result.simulation?.checked ?? []) : [];
-    return tested.length === 0 ? [] : [`${firstFew(tested)}, tested on a sample of the states`];
+    return tested.length === 0 ? [] : [`${firstFew(run, tested)}, tested on a sample of the states`];
   }
   const [holding, reached] = [named(result, "holds"), named(result, "reached")];
   const { sawAll, isComplete, notChecked } = conclusionOf(run, result);
   const soFar = sawAll ? "" : " so far";
-  const hold = `${firstFew(holding)} ${holding.length === 1 ? "holds" : "hold"}`;
-  const goals = reached.length === 1 ? `${reached[0]} is` : `${grouped(reached.length)} goals are`;
   const open =
     result.stopped !== null && result.violations.length === 0 && !sawAll ? named(result, "undecided") : [];
   const parts = [
-    ...(holding.length > 0 ? [hold + soFar] : []),
-    ...(open.length > 0 ? [`not yet decided: ${firstFew(open)}`] : []),
+    ...(holding.length > 0 ? [holdInWords(run, holding) + soFar] : []),
+    ...(open.length > 0 ? [`not yet decided: ${firstFew(run, open)}`] : []),
     ...(reached.length > 0 && (holding.length > 0 || result.violations.length === 0)
-      ? [`${goals} reachable`]
+      ? [goalsInWords(reached)]
       : []),
     // Without a violation, the verdict names the unreached goals.
     ...(sawAll && result.violations.length > 0
@@ -41,14 +80,19 @@ export function checkedInWords(run: RunInfo, result: SearchResult): string[] {
       : []),
     ...(!notChecked.deadlocks && isComplete ? [noDeadlock(result)] : []),
   ];
-  return [...(parts.length === 0 ? [] : [parts.join("; ")]), ...undecidedInWords(run, result)];
+  // The undecided properties matter only beside one that is said to hold, or if a shortcut has failed.
+  const hasClaim = parts.length > 0 || unsoundShortcut(run, result) !== null;
+  return [
+    ...(parts.length === 0 ? [] : [parts.join("; ")]),
+    ...(hasClaim ? undecidedInWords(run, result) : []),
+  ];
 }
 
-function noDeadlock({ excused, mayBeStuck }: SearchResult): string {
+function noDeadlock({ excused, mayBeStuck }: SearchResult, where = ""): string {
   if (mayBeStuck) return "no state lacks a step, but it is undecided whether each can reach a final state";
   return excused === undefined
-    ? "no deadlock"
-    : `no deadlock, but a bound may hide one in ${plural(excused, "state")}`;
+    ? `no deadlock${where}`
+    : `no deadlock${where}, but a bound may hide one${where === "" ? ` in ${plural(excused, "state")}` : ""}`;
 }
 
 /** Returns the entry of a property in the table. `complete` is whether the search saw every state. */
@@ -112,7 +156,8 @@ export function boundsInWords(run: RunInfo, result: SearchResult, compact: boole
 }
 
 /** The size of a model limits its verdict too. If no bound was reached, any number may be such a size. */
-function sizesOf({ parameters, declared }: RunInfo, hasBounds: boolean): string[] {
+function sizesOf(run: RunInfo, hasBounds: boolean): string[] {
+  const { parameters, declared } = run;
   const isTla = declared.notation !== undefined;
   const sizes = Object.entries(parameters)
     .filter(
@@ -120,33 +165,29 @@ function sizesOf({ parameters, declared }: RunInfo, hasBounds: boolean): string[
     )
     .map((entry) => entry.join("="));
   if (isTla || "nodes" in parameters) return sizes;
-  return [...declared.idSets.map(({ name, members }) => plural(members.length, `${name} id`)), ...sizes];
-}
-
-/** Prefers the name that `--set` takes: `maxElections=2` for the budget `elections`, if the values agree. */
-export function limitInWords({ parameters }: RunInfo, name: string, limit: number | "any"): string {
-  const stem = (text: string): string => text.toLowerCase().replaceAll(/^max|e?s$|e$/g, "");
-  const parameter = [name, ...Object.keys(parameters)].find(
-    (one) => parameters[one] === limit && stem(one) === stem(name),
-  );
-  return `${parameter ?? name}=${limit}`;
+  return [...idsInWords(run), ...sizes];
 }
 
 /** Adds the shortcuts of a packaged spec to the conclusion's assumptions. The compact form only counts shortcuts. */
 export function assumptionsInWords(
-  { shortcuts }: RunInfo,
-  { assumed }: Conclusion,
+  { shortcuts, sizes }: RunInfo,
+  conclusion: Conclusion,
   compact: boolean,
 ): string[] {
+  const ofRows = conclusion.isPass ? (sizes?.rows ?? []).flatMap(({ checks }) => checks?.assumed ?? []) : [];
+  // The sentence on all shortcuts contains a row's assumption on some of them.
+  const isOfShortcut = (text: string): boolean =>
+    shortcuts?.isRecorded === true && shortcuts.on.some((name) => text.includes(quoted(name)));
+  const assumed = [...new Set([...conclusion.assumed, ...ofRows.filter((text) => !isOfShortcut(text))])];
   if (shortcuts === undefined) return [...assumed];
   const all = namesOf(shortcuts);
   const claim = (names: readonly string[]): string => {
     if (!compact || names.length === 1) return hideNothing(names);
     return names.length < all.length
       ? `${names.length} of the spec's ${all.length} shortcuts hide no violation`
-      : `the spec's ${all.length} shortcuts, which omit some behaviours, hide no violation`;
+      : `the spec's ${all.length} shortcuts hide no violation`;
   };
-  const hint = compact && all.length > 1 ? " (--verbose names them)" : "";
+  const hint = compact && all.length > 1 ? " (--verbose)" : "";
   if (shortcuts.isRecorded && all.length > 0) return [...assumed, claim(all) + hint];
   const [inFull, shown] = [assumedOfShortcuts(shortcuts), assumedOfShortcuts(shortcuts, claim)];
   return assumed.map((text) => shown[inFull.indexOf(text)] ?? text);

@@ -1,8 +1,8 @@
 /** Describes the faults of a run, naming the cases that the verdict does not cover. */
 import type { SearchResult } from "../../search/result.ts";
 import { conclusionOf } from "../conclusion.ts";
+import { limitInWords } from "../limits.ts";
 import type { FaultScope, RunInfo } from "../run-info.ts";
-import { limitInWords } from "./coverage-text.ts";
 
 /** A step property is left out, because it may fail on the step that loses a message. */
 const COVERS_LOSS = "; the invariants also hold with message loss";
@@ -29,10 +29,7 @@ export function faultsOfRun(run: RunInfo, result: SearchResult, compact: boolean
   if (run.declared.notation !== undefined)
     return conclusionOf(run, result).isPass ? ["only those that the spec's own actions describe"] : [];
   const off = stillOff(run, result).join(", ");
-  const hasInvariant = result.properties.some(
-    ({ kind, verdict }) => kind === "invariant" && verdict === "holds",
-  );
-  const coversLoss = run.coversLoss === true && hasInvariant && conclusionOf(run, result).isPass;
+  const coversLoss = holdsWithLoss(run, result);
   if (lacksFaults(run, result)) {
     if (coversLoss) return [`none${COVERS_LOSS}`];
     return [off === "" ? "none, unless the spec's ordinary actions model them" : `none (off: ${off})`];
@@ -48,6 +45,22 @@ export function faultsOfRun(run: RunInfo, result: SearchResult, compact: boolean
   return [
     ...faultsInWords(described, compact),
     ...(line === "" ? [] : [line + (coversLoss ? COVERS_LOSS : "")]),
+  ];
+}
+
+function holdsWithLoss(run: RunInfo, result: SearchResult): boolean {
+  const hasInvariant = result.properties.some(
+    ({ kind, verdict }) => kind === "invariant" && verdict === "holds",
+  );
+  return run.coversLoss === true && hasInvariant && conclusionOf(run, result).isPass;
+}
+
+/** A table has the number of each fault, so only what it cannot show remains. */
+export function faultsBesideTable(run: RunInfo, result: SearchResult): string[] {
+  return [
+    ...faultsInWords(run.faults ?? [], true),
+    ...(run.hasByzantineQuorum ? ["the faulty nodes of byzantineQuorum()"] : []),
+    ...(holdsWithLoss(run, result) ? ["in the main size, the invariants also hold with message loss"] : []),
   ];
 }
 

@@ -2,10 +2,15 @@
 import { hang } from "../../base/text/layout.ts";
 
 export const LABELS = [
+  "So far",
+  "Cause",
+  "Read",
   "Sizes",
   "Checked",
   "Bounds",
   "Faults",
+  "Tried",
+  "Left out",
   "Assumed",
   "Search",
   "States",
@@ -18,8 +23,6 @@ export const LABELS = [
   "Accepted",
   "Warning",
   "Doubt",
-  "Cause",
-  "Read",
   "Verdict",
 ] as const;
 

@@ -1,7 +1,8 @@
 /** The values that a failed property read, as the rows of a table. */
 
 import { groups } from "../../base/maps.ts";
-import type { ReadValue, Violation } from "../../engine/step/trace.ts";
+import type { ReadValue, TraceStep, Violation } from "../../engine/step/trace.ts";
+import { changesOf } from "../changes.ts";
 import { format } from "../itf.ts";
 import { isOfView } from "../library.ts";
 import { stepName } from "../notation.ts";
@@ -46,6 +47,38 @@ export function readRows({ kind, reads, trace, causes = [] }: Violation, form: W
     },
   );
   return [...viewRows(fields), ...others];
+}
+
+function isPartOf(path: string, whole: string): boolean {
+  return path === whole || path.startsWith(`${whole}.`) || path.startsWith(`${whole}[`);
+}
+
+/** Returns the trace with only the events of the histories that the failure read. */
+export function withReadEvents({ trace, reads }: Violation): TraceStep[] {
+  return trace.map((step) => ({
+    ...step,
+    recorded: (step.recorded ?? []).filter(({ history }) =>
+      reads.some(({ what }) => isPartOf(what, history)),
+    ),
+  }));
+}
+
+const UNCHANGED_MAX = 4;
+
+/** A failure may read a history. Returns the values behind its last event that the trace does not show, because no step changed them. */
+export function unchangedRows(violation: Violation): string[][] {
+  const { trace, reads } = violation;
+  const last = withReadEvents(violation).findLast(
+    ({ step, recorded }) => recorded!.length > 0 && reads.some(({ writtenAt }) => writtenAt === step),
+  );
+  if (last === undefined) return [];
+  const changes = trace.slice(1, last.step).flatMap(({ state }, at) => changesOf(trace[at].state, state));
+  const isChanged = (what: string): boolean =>
+    changes.some(({ path }) => isPartOf(path, what) || isPartOf(what, path));
+  return (last.read ?? [])
+    .filter(({ what }) => !isChanged(what))
+    .slice(0, UNCHANGED_MAX)
+    .map(({ what, value }) => [what, `${format(value)}  (initial value, read by step ${last.step})`]);
 }
 
 /** Reading the view of a library's node reads all its fields. So a view gets one row. */

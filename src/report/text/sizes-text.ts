@@ -1,11 +1,11 @@
 /** The words for the rows of several sizes. No sentence joins the bounds of two rows. */
-import { grouped, hang, listed, plural } from "../../base/text/layout.ts";
-import { logLine } from "../../base/text/printable.ts";
+import { columns, listed, plural } from "../../base/text/layout.ts";
+import type { SearchResult } from "../../search/result.ts";
+import { completeRows, coverageOf } from "../coverage.ts";
+import type { RunInfo } from "../run-info.ts";
 import type { SizeRow, SizeTable } from "../sizes.ts";
-
-/** The outcome and the count share this width. */
-const COLUMNS_WIDTH = 20;
-const UNIT_WIDTH = 6;
+import { labelled } from "./labels.ts";
+import { differingParameters, sizeTable } from "./size-table.ts";
 
 const METHODS: Partial<Record<SizeRow["role"], string>> = {
   reduced: "--reduce",
@@ -13,27 +13,74 @@ const METHODS: Partial<Record<SizeRow["role"], string>> = {
   progress: "the test of progress",
 };
 
-/** Returns the lines of one row of the table. Its columns have fixed widths, because later rows are not known yet. */
-export function sizeRowLines(row: SizeRow, isFirst: boolean, width: number): string[] {
-  const { size } = row;
-  const unit = size === undefined ? "" : `${size.unit}${size.count === 1 ? "" : "s"}`;
-  const cells = [
-    (isFirst ? "Sizes" : "").padEnd(10),
-    `${outcomeInWords(row)} `,
-    (size === undefined ? "" : grouped(size.count)).padStart(COLUMNS_WIDTH - outcomeInWords(row).length),
-    ` ${unit.padEnd(UNIT_WIDTH)}  `,
-  ];
-  return hang(cells.join(""), logLine(rowInWords(row)), width);
+/** Returns the rows of the short table: those that hold, and the reported one. It has none for a failure, or a single row. */
+export function tabledRows({ sizes }: RunInfo, { violations, failure }: SearchResult): SizeRow[] {
+  if (sizes === undefined || violations.length > 0 || failure !== null) return [];
+  const rows = telling(sizes.rows);
+  return rows.length > 1 ? rows : [];
+}
+
+/** Omits each smaller size that a later row contains. */
+function telling(rows: readonly SizeRow[]): SizeRow[] {
+  const holding = rows.filter(({ outcome }) => outcome === "holds");
+  const isOutdone = (row: SizeRow): boolean =>
+    row.role === "smaller" && holding.slice(holding.indexOf(row) + 1).some((later) => outdoes(later, row));
+  return rows.filter((row) => row.isReported || (holding.includes(row) && !isOutdone(row)));
+}
+
+/** Whether a row has at least the values of another one, and checks as much. */
+function outdoes(row: SizeRow, other: SizeRow): boolean {
+  if (!contains(row, other)) return false;
+  if (other.spendsMax !== undefined) return true;
+  return row.spendsMax === undefined && (row.scope === undefined || row.scope === other.scope);
+}
+
+function contains({ parameters }: SizeRow, other: SizeRow): boolean {
+  const amountOf = (value: unknown): number => (value === "any" ? Infinity : Number(value));
+  return Object.entries(other.parameters).every(
+    ([name, value]) =>
+      parameters[name] === value || (typeof value === "number" && amountOf(parameters[name]) > value),
+  );
+}
+
+/** Gives as many parameters a column as the width allows. */
+export function sizeTableLines(run: RunInfo, rows: readonly SizeRow[], width: number): string[] {
+  const linesWith = (columnsMax: number, room: number): string[] => {
+    const { head, rows: cells } = sizeTable(rows, columnsMax);
+    const countWidth = Math.max(...cells.map((row) => row.at(-2)!.length));
+    const aligned = [head, ...cells].map((row) => row.with(-2, row.at(-2)!.padStart(countWidth)));
+    return columns(aligned, "  ", room, Infinity);
+  };
+  const counts = differingParameters(rows).map((_, at, all) => all.length - at);
+  const widthWith = (columnsMax: number): number =>
+    Math.max(...linesWith(columnsMax, Infinity).map(({ length }) => length));
+  const best =
+    counts.find((count) => widthWith(count) <= width) ??
+    counts.toSorted((a, b) => widthWith(a) - widthWith(b)).at(0) ??
+    0;
+  const common = commonInWords(run, rows);
+  const caption = common.length === 0 ? run.file : `${run.file}, each with ${common.join(", ")}`;
+  return [...labelled("Sizes", [caption], width), ...linesWith(best, width)];
+}
+
+/** Returns the limits that all rows share, and the other values that are not the defaults. */
+export function commonInWords({ parameters, atDefault = [] }: RunInfo, rows: readonly SizeRow[]): string[] {
+  const [first = [], ...others] = completeRows(rows).map(({ checks }) => checks!.limits);
+  const differing = differingParameters(rows);
+  const limits = first.filter(
+    (text) =>
+      others.every((one) => one.includes(text)) && !differing.some((name) => text.startsWith(`${name}=`)),
+  );
+  const given = Object.keys(parameters).filter(
+    (name) => !atDefault.includes(name) && !differing.includes(name),
+  );
+  return [...new Set([...limits, ...given.map((name) => `${name}=${parameters[name]}`)])];
 }
 
 /** Returns a row as one sentence, for the formats that have no table. */
 export function sizeRowText(row: SizeRow): string {
   const count = row.size === undefined ? "" : ` (${plural(row.size.count, row.size.unit)})`;
-  return `${outcomeInWords(row)}${count}: ${rowInWords(row)}`;
-}
-
-function outcomeInWords({ outcome }: SizeRow): string {
-  return outcome.replaceAll("-", " ");
+  return `${row.outcome.replaceAll("-", " ")}${count}: ${rowInWords(row)}`;
 }
 
 function rowInWords(row: SizeRow): string {
@@ -49,74 +96,78 @@ function rowInWords(row: SizeRow): string {
   return text === "" ? row.label : `${row.label} (${text})`;
 }
 
-/** Returns the sentences of the verdict on the rows. */
-export function sizesInWords({ rows }: SizeTable, isPass: boolean): string[] {
+/** Names the sizes that were searched without a verdict, by their differences from the reported one. */
+export function triedInWords({ rows }: SizeTable): string[] {
   const reported = rows.find(({ isReported }) => isReported)!;
-  const others = rows.filter((row) => row !== reported);
-  if (reported.outcome === "holds" && !isPass) return [...largestInWords(rows), ...othersInWords(others)];
-  if (reported.outcome === "holds") return [...coveredInWords(reported, others), ...othersInWords(others)];
-  if (reported.outcome === "unfinished" || reported.outcome === "failed")
-    return [...originInWords(reported), ...largestInWords(others)];
-  return originInWords(reported);
+  const isDecided = (row: SizeRow): boolean =>
+    rows.some((other) => (other.isReported || other.checks) && differences(row, other) === "");
+  const tried = rows
+    .filter((row) => ["nothing-found", "unfinished"].includes(row.outcome) && !isDecided(row))
+    .map((row) => differences(row, reported));
+  return tried.length === 0 ? [] : [`no bug found, but no verdict, with ${[...new Set(tried)].join("; ")}`];
 }
 
-function originInWords({ role, name, label }: SizeRow): string[] {
+function differences(row: SizeRow, other: SizeRow): string {
+  return differingParameters([row, other])
+    .map((name) => `${name}=${row.parameters[name] ?? 0}`)
+    .join(", ");
+}
+
+/** Says what no row of a pass has searched. A report without a table has a line for its faults. */
+export function leftOutInWords(run: RunInfo, result: SearchResult): string[] {
+  const { faults, deadlocks } = coverageOf(run, result);
+  const skipped = Map.groupBy(
+    run.sizes!.rows.filter(({ outcome }) => outcome === "skipped"),
+    ({ because }) => because,
+  );
+  const ofTable = [
+    ...(deadlocks === "none" ? ["deadlocks"] : []),
+    faults.on.length === 0 ? "all faults" : listed([...faults.neverOn, "other faults"]),
+    "larger sizes",
+  ];
+  const parts = [
+    ...(tabledRows(run, result).length === 0 ? [] : ofTable),
+    ...[...skipped].map(([because, rows]) => `${listed(rows.map(nameOf))} (${because})`),
+  ];
+  return parts.length === 0 ? [] : [parts.join("; ")];
+}
+
+function nameOf({ role, name, label }: SizeRow): string {
+  return role === "declared" && name !== undefined ? `"${name}"` : label;
+}
+
+/** The verdict of a pass with a table. It claims for each size only what that row says. */
+export function passInWords(rows: readonly SizeRow[]): string {
+  const { length } = rows.filter(({ scope }) => scope !== undefined);
+  const some = length === rows.length ? "each" : length;
+  return `no violation in ${plural(rows.length, "size")}${length === 0 ? "" : `, ${some} checked only in part`}`;
+}
+
+/** Returns the sentences that a failure or a missing verdict needs about its size. */
+export function originInWords({ rows }: SizeTable, isPass: boolean): string[] {
+  const reported = rows.find(({ isReported }) => isReported)!;
+  if (reported.outcome === "holds") return isPass ? [] : largestInWords(rows);
+  const others = rows.filter((row) => row !== reported);
+  const isOpen = reported.outcome === "unfinished" || reported.outcome === "failed";
+  return [...sizeOfResult(reported), ...(isOpen ? largestInWords(others) : [])];
+}
+
+export function sizeOfResult({ role, name, label }: SizeRow): string[] {
   if (role === "main" || role === "reduced" || role === "bug-finder") return [];
   if (role === "progress") return [`The search with ${label} has left that property undecided.`];
-  if (role === "fault")
-    return [`This result is for the main size with a fault that the spec implies: ${label}.`];
+  if (role === "fault") return [`dscheck has added a fault that the spec implies: ${label}.`];
   if (role === "larger") return [`This result is for a larger size than the main one: ${label}.`];
   if (role === "smaller") return [`This result is for a smaller size than the main one: ${label}.`];
-  if (role !== "declared") return [`This result is that of the ordinary search with ${label}.`];
-  return [`This result is for the spec's check ${name === undefined ? "" : `"${name}" `}with ${label}.`];
-}
-
-/** The verdict has just said which classes the reported row has not checked. */
-function coveredInWords({ notChecked }: SizeRow, others: readonly SizeRow[]): string[] {
-  const covering = others.findLast(
-    (row) => row.outcome === "holds" && ["omitted", "smaller"].includes(row.role),
-  );
-  if (covering === undefined) return [];
-  const covered = [
-    ...(notChecked!.deadlocks && !covering.notChecked!.deadlocks ? ["deadlocks"] : []),
-    ...notChecked!.properties.filter((name) => !covering.notChecked!.properties.includes(name)),
-  ];
-  return covered.length === 0
-    ? []
-    : [`The ordinary search has checked ${listed(covered)} with ${covering.label}.`];
-}
-
-/** Names each row that has not ended. */
-function othersInWords(others: readonly SizeRow[]): string[] {
-  const own = others.filter(({ role }) => role === "declared" || role === "fault" || role === "larger");
-  const count = (outcome: SizeRow["outcome"]): number => own.filter((row) => row.outcome === outcome).length;
-  const [holding, empty, skipped] = [count("holds"), count("nothing-found"), count("skipped")];
-  const counts = [
-    holding > 0 &&
-      `${plural(holding, "other size")} ${holding === 1 ? "holds too, as its row says" : "hold too, each as its row says"}`,
-    empty > 0 && `${plural(empty, "size")} ${empty === 1 ? "has" : "have"} shown no bug`,
-    skipped > 0 && `${plural(skipped, "size")} ${skipped === 1 ? "was" : "were"} skipped`,
-  ].filter((one) => one !== false);
-  const open = own.filter(({ outcome, reachedLimit }) => reachedLimit || outcome === "unfinished");
-  return [
-    ...(counts.length === 0 ? [] : [`${counts.join("; ")}.`]),
-    ...(open.length === 0 ? [] : [`Not searched to the end: ${open.map(({ label }) => label).join("; ")}.`]),
-  ];
+  if (role !== "declared" || name === undefined) return [`This result is for the size ${label}.`];
+  return [`This result is for the size "${name}": ${label}.`];
 }
 
 /** A later row counts as the larger one, unless an earlier one contains it. */
 export function largestRow(rows: readonly SizeRow[]): SizeRow | undefined {
-  const holding = rows.filter(({ outcome, spendsMax }) => outcome === "holds" && spendsMax === undefined);
+  const holding = completeRows(rows);
   const main = holding.find(({ role }) => role === "main" || role === "reduced");
   const smaller = holding.filter(({ role }) => role === "smaller");
   return main ?? smaller.findLast((row, at) => !smaller.slice(0, at).some((other) => contains(other, row)));
-}
-
-function contains({ parameters }: SizeRow, other: SizeRow): boolean {
-  return Object.entries(other.parameters).every(
-    ([name, value]) =>
-      parameters[name] === value || (typeof value === "number" && Number(parameters[name]) > value),
-  );
 }
 
 export function largestInWords(rows: readonly SizeRow[]): string[] {
@@ -124,4 +175,10 @@ export function largestInWords(rows: readonly SizeRow[]): string[] {
   if (largest === undefined) return [];
   if (largest.role !== "smaller") return [`The main size holds (${largest.label}).`];
   return [`The largest size that holds is ${rowInWords(largest)}.`];
+}
+
+/** For the gate, which prints no table: names the other sizes of a pass. */
+export function alsoHoldingInWords({ rows }: SizeTable): string[] {
+  const others = telling(rows).filter(({ isReported }) => !isReported);
+  return others.map((row) => `Also holds: ${rowInWords(row)}.`);
 }

@@ -5,16 +5,16 @@ import type { SearchResult } from "../../search/result.ts";
 import { conclusionOf } from "../conclusion.ts";
 import { setsInWords } from "../counts.ts";
 import { doubtsInWords } from "../doubts.ts";
-import { type Expected, type RunInfo, usersCommand } from "../run-info.ts";
+import { type Advice, type Expected, type RunInfo, usersCommand } from "../run-info.ts";
 import { adviceInWords, claimParagraphs } from "./claim-text.ts";
 import { doubtLines } from "./doubts-text.ts";
 import { labelled, type Paragraph, type ReportLabel } from "./labels.ts";
 import { sizeInWords } from "./size-text.ts";
-import { sizeRowLines } from "./sizes-text.ts";
+import { sizeTableLines, tabledRows } from "./sizes-text.ts";
 import { causeLines, type TextOptions } from "./trace-text.ts";
 
 /** Only `--verbose` prints more advice. A search without a verdict has room for a second remedy. */
-const ADVICE_MAX = { usual: 2, stopped: 3 };
+const ADVICE_MAX = { usual: { entries: 2, commands: 1 }, stopped: { entries: 3, commands: 2 } };
 
 export function summaryLines(
   run: RunInfo,
@@ -31,26 +31,44 @@ export function summaryLines(
   const claim = claimParagraphs(run, result, expected, compact);
   const explained =
     result.findings === undefined && (violations.length === 1 || options.quiet) ? violations : [];
-  const sizes = options.omitsSizes ? [] : (run.sizes?.rows ?? []);
-  const next = run.advice ?? [];
-  const nextMax = compact ? ADVICE_MAX[verdict === "stopped" ? "stopped" : "usual"] : Infinity;
+  const sizes = compact ? tabledRows(run, result) : (run.sizes?.rows ?? []);
+  const all = run.advice ?? [];
+  const advice = compact ? firstAdvice(all, ADVICE_MAX[verdict === "stopped" ? "stopped" : "usual"]) : all;
+  const isShort = compact && (sizes.length > 0 || violations.length > 0);
+  // The same command with --verbose need not find the failure of a simulation again.
+  const isByChance = violations.length > 0 && result.simulation !== undefined && run.sizes === undefined;
+  const hasCommand = (!isPass || expected?.met === false) && (!compact || isByChance);
+  const causes = explained.flatMap((one) =>
+    causeLines(one, run, { ...options, omitsWrites: compact && !options.quiet }),
+  );
   return [
-    ...sizes.flatMap((one, at) => sizeRowLines(one, at === 0, width)),
+    ...causes,
+    ...(sizes.length === 0 ? [] : sizeTableLines(run, sizes, width)),
     ...row("Checked", claim.checked),
     ...row("Bounds", claim.bounds),
     ...row("Faults", claim.faults),
+    ...row("Tried", claim.tried),
+    ...row("Left out", claim.leftOut),
     ...row("Assumed", claim.assumed),
     ...row("Search", claim.search),
     ...row(result.reduce?.sets === undefined ? "States" : "Sets", countsInWords(result, compact)),
     ...row("Size", sizeOfRun(run, result)),
-    ...row("Time", [timeInWords(result, compact)]),
-    ...row("Next", adviceInWords(next.slice(0, nextMax))),
-    ...row("Command", !isPass || expected?.met === false ? [{ code: usersCommand(run) }] : []),
-    ...row("Debug", run.debugCommand === undefined ? [] : [{ code: run.debugCommand }]),
+    ...row("Time", isShort ? [] : [timeInWords(result, compact)]),
+    ...row("Next", adviceInWords(advice)),
+    ...row("Command", hasCommand ? [{ code: usersCommand(run) }] : []),
+    ...row("Debug", run.debugCommand === undefined || compact ? [] : [{ code: run.debugCommand }]),
     ...doubtLines(run.doubts ?? {}, options, doubtsInWords(run.doubts, compact)),
-    ...explained.flatMap((one) => causeLines(one, run, options)),
     ...row("Verdict", claim.verdict).map(colour),
   ];
+}
+
+function firstAdvice(advice: readonly Advice[], { entries, commands }: typeof ADVICE_MAX.usual): Advice[] {
+  const shown: Advice[] = [];
+  for (const one of advice.slice(0, entries)) {
+    const room = commands - shown.flatMap((earlier) => earlier.commands).length;
+    if (one.commands.length === 0 || room > 0) shown.push({ ...one, commands: one.commands.slice(0, room) });
+  }
+  return shown;
 }
 
 function sizeOfRun({ declared }: RunInfo, { census, simulation }: SearchResult): string[] {

@@ -12,7 +12,7 @@ import type { Expected, RunInfo } from "../run-info.ts";
 import { claimParagraphs, measurementsInWords } from "./claim-text.ts";
 import type { Paragraph } from "./labels.ts";
 import { type ReplaySummary, replayLines } from "./replay-lines.ts";
-import { sizeRowText } from "./sizes-text.ts";
+import { commonInWords, sizeRowText, tabledRows } from "./sizes-text.ts";
 
 export interface Concluded {
   readonly run: RunInfo;
@@ -37,11 +37,18 @@ export function summaryOf({ run, result, expected, replay }: Concluded): Summary
     ];
   const claim = claimParagraphs(run, result, expected, true);
   const measurements = new Set<Paragraph>(measurementsInWords(result));
+  const rows = tabledRows(run, result);
+  const common = rows.length === 0 ? [] : commonInWords(run, rows);
   return [
     lineOf("Sizes", (run.sizes?.rows ?? []).map(sizeRowText)),
     lineOf("Checked", claim.checked),
-    lineOf("Bounds", claim.bounds),
+    lineOf("Bounds", [
+      ...claim.bounds,
+      ...(common.length === 0 ? [] : [`in every size: ${common.join(", ")}`]),
+    ]),
     lineOf("Faults", claim.faults),
+    lineOf("Tried", claim.tried),
+    lineOf("Left out", claim.leftOut),
     lineOf("Assumed", claim.assumed),
     lineOf(
       "Search",

@@ -13,6 +13,7 @@ import { propertyVerdict, undecidedInWords } from "./coverage-text.ts";
 import { tracesOf } from "./findings.ts";
 import { findingBlocks, findingTableLines } from "./findings-text.ts";
 import { valueTableLines } from "./size-text.ts";
+import { sizeOfResult, tabledRows } from "./sizes-text.ts";
 import { summaryLines } from "./summary-text.ts";
 import { originOf } from "./trace-origin.ts";
 import { causeLines, type TextOptions, violationLines } from "./trace-text.ts";
@@ -41,18 +42,11 @@ export function textReport(
 }
 
 function detailBlocks(run: RunInfo, result: SearchResult, options: TextOptions): string[][] {
-  const violations = result.findings === undefined ? result.violations : [];
-  const origin = originOf(result);
-  const hasTable = !options.compact && result.properties.length > 0 && origin !== "walk";
+  const hasTable = !options.compact && result.properties.length > 0 && originOf(result) !== "walk";
   const { census } = result;
   const hasValues = !options.compact && census !== undefined && result.simulation === undefined;
   return [
-    titleLines(run, result, options),
-    // The cause of a single failure is printed next to the verdict instead.
-    ...violations.map((violation) => [
-      ...violationLines(violation, run, { ...options, omitsCause: true }, origin),
-      ...(violations.length > 1 ? causeLines(violation, run, options) : []),
-    ]),
+    ...openingBlocks(run, result, options),
     ...(result.noProgress ?? []).map((stall) => toleratedLines(stall, run, options)),
     ...(result.ruleWarnings ?? []).map((warning) => [
       options.paint.unsure("Warning, which does not fail the check:"),
@@ -67,6 +61,40 @@ function detailBlocks(run: RunInfo, result: SearchResult, options: TextOptions):
       : []),
     ...(options.coverage === true ? [actionLines(result, options)] : []),
   ];
+}
+
+/** Returns the title and the traces. The cause of a single failure is printed next to the verdict instead. */
+function openingBlocks(run: RunInfo, result: SearchResult, options: TextOptions): string[][] {
+  // The table of sizes has its own title.
+  if (options.compact && tabledRows(run, result).length > 0) return [];
+  const violations = result.findings === undefined ? result.violations : [];
+  const isAlone = options.compact === true && violations.length === 1;
+  const traces = violations.map((violation) => [
+    ...violationLines(
+      violation,
+      run,
+      { ...options, omitsCause: true, omitsHeadline: isAlone },
+      originOf(result),
+    ),
+    ...(violations.length > 1 ? causeLines(violation, run, options) : []),
+  ]);
+  return isAlone
+    ? [[...shortTitle(run, options), ...traces[0]]]
+    : [titleLines(run, result, options), ...traces];
+}
+
+/** Names the spec, and the values that are neither defaults nor in the verdict. */
+function shortTitle(
+  { spec, file, parameters, atDefault = [], sizes }: RunInfo,
+  { paint, width }: TextOptions,
+): string[] {
+  const reported = sizes?.rows.find(({ isReported }) => isReported);
+  const inVerdict = reported && sizeOfResult(reported).length > 0 ? reported.label.split(", ") : [];
+  const values = Object.entries(parameters)
+    .filter(([name]) => name === "nodes" || !atDefault.includes(name))
+    .map((entry) => entry.join("="))
+    .filter((text) => !inVerdict.includes(text));
+  return hang("", [spec, file, ...values].join("  "), width).map(paint.strong);
 }
 
 function undecidedBlocks({ stopped }: SearchResult, width: number): string[][] {

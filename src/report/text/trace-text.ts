@@ -1,15 +1,9 @@
 /** A counterexample as text: what each step did and changed, and why the property failed at the end. */
 
 import { groups } from "../../base/maps.ts";
-import { capital, columns, hang, hangProse, plural } from "../../base/text/layout.ts";
+import { columns, hang, hangProse, plural } from "../../base/text/layout.ts";
 import { logLine } from "../../base/text/printable.ts";
-import {
-  type Itf,
-  type ItfState,
-  meaningOf,
-  type TraceStep,
-  type Violation,
-} from "../../engine/step/trace.ts";
+import type { Itf, ItfState, TraceStep, Violation } from "../../engine/step/trace.ts";
 import { broadcasts, broadcastText } from "../broadcasts.ts";
 import {
   changesBesideMessages,
@@ -19,7 +13,7 @@ import {
   staysInNetwork,
 } from "../changes.ts";
 import { format, listItems, MESSAGE_WORDS, mapEntries, ownerText, setMembers } from "../itf.ts";
-import { afterLast, loopText, repeats } from "../lasso.ts";
+import { afterLast } from "../lasso.ts";
 import { deliveryText, isOfView } from "../library.ts";
 import { nodeTables } from "../node-table.ts";
 import { inNotation, library, notation } from "../notation.ts";
@@ -29,14 +23,14 @@ import { differingStep, hasEvidence, storyOf } from "../story.ts";
 import { eventText, operationText, outcomeText, timelineOf } from "../timeline.ts";
 import { foldedChanges, librarySummary, stepSummary } from "./compact-step.ts";
 import { deadlockRemedy } from "./deadlock-remedy.ts";
+import { failureLines, legend, placeInWords } from "./headline.ts";
 import { labelled } from "./labels.ts";
 import { nodeTableLines } from "./node-table-text.ts";
-import { readRows } from "./read-rows.ts";
-import { stackLines } from "./stack-text.ts";
+import { readRows, unchangedRows, withReadEvents } from "./read-rows.ts";
 import { stallLines } from "./stall-text.ts";
 import type { Paint } from "./style.ts";
 import { conjunctRows, narrowRow, stepDetails } from "./tla-rows.ts";
-import { ORIGIN_IN_WORDS, type TraceOrigin } from "./trace-origin.ts";
+import type { TraceOrigin } from "./trace-origin.ts";
 
 export interface TextOptions {
   readonly paint: Paint;
@@ -48,8 +42,10 @@ export interface TextOptions {
   readonly compact?: boolean;
   /** Set if the caller prints the cause of a failure itself. */
   readonly omitsCause?: boolean;
-  /** Set if the caller has printed the row of each size already. */
-  readonly omitsSizes?: boolean;
+  /** Set if a verdict names the failure. */
+  readonly omitsHeadline?: boolean;
+  /** Set if the values that the failure read, with their steps, stand above its cause. */
+  readonly omitsWrites?: boolean;
   /** Also print the counts for each action. */
   readonly coverage?: boolean;
   /** A sentence for each report file that the command has written. */
@@ -98,27 +94,16 @@ function linesOf(
   options: TextOptions,
   origin: TraceOrigin,
 ): string[] {
-  const { paint, width } = options;
-  const meaning = meaningOf(violation, run.meanings);
-  const lines = hang("", headline(violation), width).map(
-    violation.kind === "scenario" ? paint.strong : paint.bad,
-  );
-  if (meaning !== "") lines.push(...hangProse("  ", meaning, width));
-  if (violation.message !== "") lines.push(...hangProse("  ", violation.message, width));
-  if (violation.falseConjunct !== undefined) {
-    const { text, location } = violation.falseConjunct;
-    lines.push(
-      ...hang("  ", `False conjunct: ${text} (${location.file}:${location.line}:${location.column})`, width),
-    );
-  }
-  lines.push(...stackLines(violation, width));
+  const { paint, width, omitsHeadline = false } = options;
+  const lines = failureLines(violation, run, options);
   if (violation.trace.length === 0) return lines;
-  lines.push("");
+  if (!omitsHeadline) lines.push("");
   if (run.startAfter !== undefined) {
     const given = `${plural(run.startAfter.length, "given step")}: ${run.startAfter.join(", ")}`;
     lines.push(...hang("", `The search and the trace start after ${given}.`, width));
   }
-  const { trace, ending } = violation;
+  const { ending } = violation;
+  const trace = withReadEvents(violation);
   let steps = trace.map((step, at) => stepLines(step, trace[at - 1] ?? null, run, options));
   const isAbbreviated =
     options.compact === true &&
@@ -130,7 +115,12 @@ function linesOf(
     const full = stepsInFull(violation, (at) => steps[at].length - short[at].length);
     steps = steps.map((rows, at) => (full.has(at) ? rows : short[at]));
   }
-  lines.push(...hang("", legend(violation, origin, isAbbreviated, run), width).map(paint.faint), "");
+  const text = legend(violation, run, {
+    origin,
+    isAbbreviated,
+    hasPlace: omitsHeadline && !endsWithReads(violation),
+  });
+  lines.push(...hang("", text, width).map(paint.faint), ...(omitsHeadline ? [] : [""]));
   for (const [at, rows] of steps.entries()) {
     if (ending !== undefined && at === ending.loopTo + 1)
       lines.push(...besidesSteps("the following steps repeat forever:", options));
@@ -183,92 +173,17 @@ function stepsInFull(violation: Violation, extraLines: (step: number) => number)
   return new Set(trace[0].choice === null || library() !== undefined ? full : [0, ...full]);
 }
 
-/** Returns the lines of the summary, if there is one. Their label is "Cause" only with evidence, and otherwise "Read". */
-export function causeLines(violation: Violation, run: TracedModel, { width }: TextOptions): string[] {
-  const story = violation.trace.length === 0 ? [] : storyOf(violation, run);
-  const label = hasEvidence(violation) ? "Cause" : "Read";
+/** Returns the lines of the summary, if there is one. If they begin with the values that were read, their label is "Read". */
+export function causeLines(violation: Violation, run: TracedModel, options: TextOptions): string[] {
+  const { width, omitsWrites = false } = options;
+  const story = violation.trace.length === 0 ? [] : storyOf(violation, run, omitsWrites);
+  const label = hasEvidence(violation) || omitsWrites ? "Cause" : "Read";
   return story.length === 0 ? [] : labelled(label, [story.join(" ")], width);
 }
 
 /** Formats a note between two steps, aligned with the step numbers. */
 function besidesSteps(text: string, { paint, width }: TextOptions): string[] {
   return hang(`${"--".padStart(7)}  `, text, width).map(paint.strong);
-}
-
-/** Returns a headline such as `Invariant ElectionSafety is violated after 7 steps (specs/raft.ts:123)`. */
-export function headline(violation: Violation): string {
-  const { kind, property, instance, location, trace, ending } = violation;
-  // An error in TLA+ belongs to one expression, so its location includes the column.
-  const isOfExpression = notation() !== undefined && kind !== "temporal" && violation.message !== "";
-  const place =
-    location === null
-      ? ""
-      : ` (${location.file}:${location.line}${isOfExpression ? `:${location.column}` : ""})`;
-  const steps = trace.length - 1;
-  const when =
-    trace.length === 0 ? "" : steps === 0 ? " in an initial state" : ` after ${plural(steps, "step")}`;
-  const which = instance === "" ? property : `${property}${instance}`;
-  switch (kind) {
-    case "invariant":
-      return `${violation.isInitial === true ? "Property" : "Invariant"} ${which} is violated${when}${place}`;
-    case "step":
-      return `Step property ${which} is violated${steps > 0 ? ` by step ${steps}` : ""}${place}`;
-    case "temporal":
-      return `Temporal property ${which} is violated${ending === undefined ? "" : `: ${loopText(ending, steps)}`}${place}`;
-    case "no-progress":
-      return `No progress towards ${which}${steps === 0 ? " from an initial state" : when}${place}`;
-    case "deadlock":
-      if (violation.cannotEnd)
-        return `Deadlock${when}: the protocol is stuck, and cannot reach a final state`;
-      return `Deadlock${when}: ${violation.message === "" ? "no action is enabled" : "the protocol is stuck"}${notation() === undefined ? ", and the state is not declared final" : ""}`;
-    case "assertion":
-      return `An assertion in action ${which} failed${when}${place}`;
-    case "action-error":
-      return `Action ${which} threw${when}${place}`;
-    case "property-error":
-      return `${capital(thrower(violation))} threw${when}${place}`;
-    case "scenario":
-      return which === ""
-        ? `A trace of ${plural(steps, "step")}`
-        : `${which} is reached${steps === 0 ? " in an initial state" : ` in ${plural(steps, "step")}`}${place}`;
-  }
-}
-
-/** Names the function that threw in a `property-error`, such as `constraint Small`. */
-export function thrower({ property, instance, question }: Violation): string {
-  const named = `${property}${instance}`;
-  return question === "premise" ? `the premise of ${named}` : `${question ?? "property"} ${named}`;
-}
-
-function legend(
-  { trace, property, causes, ending, cannotEnd }: Violation,
-  origin: TraceOrigin,
-  isAbbreviated: boolean,
-  { startAfter }: TracedModel,
-): string {
-  if (trace.length === 1) return "The trace has only this state.";
-  const end =
-    ending !== undefined && repeats(ending, trace.length - 1)
-      ? "a loop that violates the property"
-      : "a state where the property stays violated";
-  // Say "shortest" only after a full search. Even then, an earlier state may be unable to reach a final state.
-  const what =
-    ending === undefined
-      ? ORIGIN_IN_WORDS[origin] + (cannotEnd && origin === "search" ? " to this state" : "")
-      : `A ${origin === "search" ? "shortest " : ""}path to ${end}`;
-  const faults = trace.filter((step) => step.fault).length;
-  const noFaults = startAfter === undefined ? ", without faults" : "";
-  const withFaults = faults === 0 ? noFaults : `, with ${plural(faults, "fault")} (!)`;
-  const marks =
-    causes === undefined ? `last wrote the values that ${property} read` : "led to the values that were read";
-  return [
-    `${what}${notation() === undefined ? withFaults : ""}.`,
-    ...(isAbbreviated
-      ? []
-      : [trace[0].alias === undefined ? "Steps show only changes." : "States show the ALIAS."]),
-    ...(trace.some((step) => step.relevant && step.step > 0) ? [`* marks the steps that ${marks}.`] : []),
-    ...(isAbbreviated ? ["Most steps are abbreviated; --verbose prints them in full."] : []),
-  ].join(" ");
 }
 
 /** Returns the marks, number and action of a step. */
@@ -360,7 +275,10 @@ export function effectRows(
       ];
     }),
   );
-  const operations = (step.operations ?? []).map((event) => ["operation", eventText(event)]);
+  const operations = [
+    ...(step.operations ?? []).map((event) => ["operation", eventText(event)]),
+    ...(step.recorded ?? []).map(({ history, event }) => ["recorded", `${format(event)} in ${history}`]),
+  ];
   const shown = compact ? foldedChanges(changes) : changes;
   return { messages, changes: [...operations, ...shown.map((change) => [change.path, changeText(change)])] };
 }
@@ -451,20 +369,29 @@ function failureValueLines(violation: Violation, run: TracedModel, options: Text
   return readLines(violation, run, options);
 }
 
+/** The heading of the values that a property read then names its place. */
+function endsWithReads({ kind, reads, trace, property }: Violation): boolean {
+  const hasTimeline = trace.at(-1)?.operations?.some((one) => one.property === property);
+  return (kind === "invariant" || kind === "step") && reads.length > 0 && !hasTimeline;
+}
+
 /** Shows the nodes side by side, and lists the other values that the failure read. */
 function readLines(violation: Violation, { declared }: TracedModel, options: TextOptions): string[] {
   const { kind, property, instance } = violation;
   const { paint, width, compact = false } = options;
   const { tables, others } = nodeTables(violation, declared, compact);
+  const place = options.omitsHeadline && endsWithReads(violation) ? placeInWords(violation) : null;
   const sides = kind === "step" ? ", before and after the last step" : "";
   const what = tables.length === 0 ? `these values${sides}` : "the values marked @N, which step N wrote";
   const form = tables.length > 0 ? "mark" : compact ? "step" : "action";
   const blocks = [
     ...tables.map((table) => nodeTableLines(table, options)),
-    valueRows(readRows({ ...violation, reads: others }, form), "  ", width),
+    valueRows([...readRows({ ...violation, reads: others }, form), ...unchangedRows(violation)], "  ", width),
   ].filter((lines) => lines.length > 0);
   return [
-    ...hang("", `${property}${instance} read ${what}:`, width).map(paint.strong),
+    ...hang("", `${property}${instance}${place === null ? "" : ` (${place})`} read ${what}:`, width).map(
+      paint.strong,
+    ),
     ...blocks.flatMap((lines, at) => (at === 0 ? lines : ["", ...lines])),
   ];
 }

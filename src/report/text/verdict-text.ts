@@ -13,9 +13,10 @@ import { isTemporal, loopText } from "../lasso.ts";
 import { isLeftOut, REFINES, type RunInfo, reduceOption } from "../run-info.ts";
 import { oneOfEachGroup } from "../shortcuts.ts";
 import { causesInWords } from "./findings.ts";
+import { thrower } from "./headline.ts";
 import type { Paragraph } from "./labels.ts";
 import { findingsInWords, NO_PROOF, stallsInWords, toleratedInWords } from "./simulation-text.ts";
-import { thrower } from "./trace-text.ts";
+import { passInWords, tabledRows } from "./sizes-text.ts";
 import { unlimitedInWords } from "./unlimited-text.ts";
 
 /** Returns the verdict. If it claims that something holds, appends the assumptions behind that claim. */
@@ -32,13 +33,17 @@ export function verdictParagraphs(run: RunInfo, result: SearchResult): Paragraph
 
 function claimInWords(run: RunInfo, result: SearchResult): string {
   const { kind, claimsAbsence, notChecked } = conclusionOf(run, result);
+  // The table says what each row has checked, and with which faults.
+  const isTabled = tabledRows(run, result).length > 0;
   const outcome = [
     outcomeInWords(kind, run, result),
-    ...unlimitedInWords(run, result),
+    ...(isTabled ? [] : unlimitedInWords(run, result)),
     ...findingsInWords(result),
     ...causesInWords(result),
     ...toleratedInWords(result),
-    ...skippingInWords({ run, result }),
+    ...(isTabled
+      ? [...leftOutInWords(run), ...withdrawnInWords(run, result)]
+      : skippingInWords({ run, result })),
     ...oneOfEachGroup(run.shortcuts?.switchedOff).map(switchedOffInWords),
     ...formerModelInWords(run),
   ].join(" ");
@@ -188,6 +193,8 @@ function outcomeInWords(kind: ConclusionKind, run: RunInfo, result: SearchResult
 }
 
 function holdsInWords(isBounded: boolean, run: RunInfo, result: SearchResult): string {
+  const rows = tabledRows(run, result);
+  if (rows.length > 0) return `HOLDS${isBounded ? " WITHIN BOUNDS" : ""}: ${passInWords(rows)}.`;
   if (isBounded && result.states.queued > 0)
     return `HOLDS WITHIN BOUNDS: ${whatHolds(run, result)} in the states that were explored; TLCSet("exit") ended the search with ${plural(result.states.queued, "state")} still queued.`;
   if (onlyAssumes(run)) return "HOLDS: every assumption is true; the model has no behaviour.";

@@ -131,21 +131,13 @@ export interface FixedSizes {
   readonly limits?: Readonly<Record<string, number>>;
 }
 
-/** The reason why the search for lower parameters has ended early. */
-export type LoweringEnd = "interrupt" | "seconds" | "memory" | "attempts" | "error";
-
 // This type extends no other, because the generator of docs/schemas would make inherited fields required.
 /** The exhaustive search with which a user checks a repair. */
 export interface RepairCheckSearch {
-  /** The lowest parameters of budgets and bounds that are known to show the violations. */
+  /** The lowest parameters of budgets and bounds that the traces allow. */
   readonly parameters: Readonly<Record<string, number | boolean | string>>;
-  /** The values that the reported traces use, for those of `parameters` that differ. Absent if there are none. */
-  readonly ofTrace?: Readonly<Record<string, number | boolean | string>>;
-  /** The `parameters` for which a search with a lower value has ended without the failure. Absent if there are none. */
-  readonly necessary?: readonly string[];
   /** The spent budgets that depend on no parameter. */
   readonly fixedBudgets: readonly string[];
-  readonly cutShortBy?: LoweringEnd;
   readonly command: string;
 }
 

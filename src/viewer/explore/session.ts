@@ -19,7 +19,7 @@ import { actionStep, operationsOf, traceStep } from "../../engine/step/trace-ste
 import { changesBesideMessages, changesOf } from "../../report/changes.ts";
 import type { FailureNow } from "../../report/formats/page-data.ts";
 import { format, formatMessage } from "../../report/itf.ts";
-import { headline } from "../../report/text/trace-text.ts";
+import { headline } from "../../report/text/headline.ts";
 import { SpecError } from "../../spec/errors.ts";
 import type { PropertyDefinition, SourceLocation } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";

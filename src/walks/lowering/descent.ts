@@ -20,7 +20,7 @@ export interface FewestNodes {
 
 export class Descent {
   /** The lowest model that is known to fail. */
-  best: SizedModel;
+  #best: SizedModel;
   readonly #space: VariedModels;
   readonly #probes: Probes;
   readonly #lowestFor: (sized: SizedModel, violation: Violation) => SizedModel;
@@ -28,8 +28,6 @@ export class Descent {
   readonly #cleared: SizedModel[] = [];
   /** The models whose search has reached its limit. A search with higher budgets would probably do so too. */
   readonly #tooLarge: SizedModel[] = [];
-  /** Whether a probe was omitted because of the limits on their number and their work. */
-  isOutOfProbes = false;
   #searchCount = 0;
   #walksCount = 0;
 
@@ -40,88 +38,62 @@ export class Descent {
     probes: Probes,
     lowestFor: (sized: SizedModel, violation: Violation) => SizedModel,
   ) {
-    this.best = from;
+    this.#best = from;
     this.#space = space;
     this.#probes = probes;
     this.#lowestFor = lowestFor;
   }
 
-  /**
-   * Yields after each probe, so that the caller can report `best`, or give up. See neighbours.ts for `neighbours`.
-   * By default, the nodes do not fall below `nodesForRepair`.
-   */
-  *steps(neighbours: readonly SizedModel[] = [], fewest = this.#usualFewest()): Generator<void> {
-    yield* this.#searchNeighbours(neighbours);
-    if (fewest !== null) yield* this.#lowerNodes(fewest);
-    yield* this.#capAllLimits();
+  /** Returns the lowest model in which a probe has found the failure. */
+  lowest(fewest: FewestNodes | null): SizedModel {
+    if (fewest !== null) this.#lowerNodes(fewest);
+    this.#capAllLimits();
     // The largest budget comes first, because it is the most likely to be larger than necessary.
     const names = this.#space.limiting.toSorted((a, b) => this.#valueOf(b) - this.#valueOf(a));
-    for (const name of names) yield* this.#lowerLimit(name);
-  }
-
-  /** Whether a search has ended without the failure that contains `best` with a lower value of this parameter. */
-  isNecessary(name: string): boolean {
-    const lower = { parameters: { ...this.best.parameters, [name]: this.#valueOf(name) - 1 } };
-    return this.#valueOf(name) > 0 && this.#cleared.some((cleared) => this.#isWithin(lower, cleared));
-  }
-
-  *#searchNeighbours(neighbours: readonly SizedModel[]): Generator<void> {
-    for (const neighbour of neighbours) {
-      const answer = this.#search(neighbour);
-      yield;
-      if (answer === "found") return;
-    }
-  }
-
-  #usualFewest(): FewestNodes | null {
-    return this.#space.hasNodes ? { name: "nodes", lowest: this.#space.nodesForRepair } : null;
+    for (const name of names) this.#lowerLimit(name);
+    return this.#best;
   }
 
   /** Tries every count, because a bug may need an even or an odd one. Other quorums may need the larger budgets. */
-  *#lowerNodes({ name, lowest }: FewestNodes): Generator<void> {
+  #lowerNodes({ name, lowest }: FewestNodes): void {
     const space = this.#space;
     for (let count = lowest; count < this.#valueOf(name); count++) {
       this.#probe(space.with(space.given, name, count));
-      yield;
     }
   }
 
   /** Caps all budgets at 1, 2, 4 and so on, while searches are complete. Small models cost little. */
-  *#capAllLimits(): Generator<void> {
+  #capAllLimits(): void {
     const { limiting } = this.#space;
     for (let cap = 1; limiting.some((name) => this.#valueOf(name) > cap + 1); cap *= 2) {
       const capped = limiting.reduce(
         (sized, name) => (this.#valueOf(name) > cap && this.#space.with(sized, name, cap)) || sized,
-        this.best,
+        this.#best,
       );
-      const answer = capped === this.best ? "absent" : this.#search(capped);
-      yield;
+      const answer = capped === this.#best ? "absent" : this.#search(capped);
       if (answer !== "absent") return;
     }
   }
 
-  *#lowerLimit(name: string): Generator<void> {
-    for (let isLowered = true; isLowered;) {
-      isLowered = this.#probe(this.#nextLower(name));
-      yield;
-    }
+  #lowerLimit(name: string): void {
+    while (this.#probe(this.#nextLower(name)));
   }
 
   /** The spec may refuse some values, for example all odd ones. */
   #nextLower(name: string): SizedModel | null {
     const value = this.#valueOf(name);
     const lowerBy = (count: number) =>
-      value < count ? null : this.#space.with(this.best, name, value - count);
+      value < count ? null : this.#space.with(this.#best, name, value - count);
     return lowerBy(1) ?? lowerBy(2);
   }
 
-  /** Returns whether the failure is found in a model, and then updates `best`. */
+  /** Returns whether the failure is found in a model, and then keeps that model. */
   #probe(sized: SizedModel | null): boolean {
     if (sized === null) return false;
     const answer = this.#search(sized);
     if (answer !== "unknown") return answer === "found";
     const found = this.#mayProbe(this.#walksCount++, WALKS_MAX) ? this.#probes.walk(sized) : null;
-    this.best = found ?? this.best;
+    this.#best = found ?? this.#best;
     return found !== null;
   }
 
@@ -132,17 +104,15 @@ export class Descent {
     if (answer === "absent") this.#cleared.push(sized);
     if (answer === "too large") this.#tooLarge.push(sized);
     if (typeof answer === "string") return answer === "absent" ? answer : "unknown";
-    this.best = this.#lowestFor(sized, answer);
+    this.#best = this.#lowestFor(sized, answer);
     return "found";
   }
 
   #mayProbe(count: number, countMax: number): boolean {
-    const isAllowed = count < countMax && !this.#probes.allowance.isSpent;
-    this.isOutOfProbes ||= !isAllowed;
-    return isAllowed;
+    return count < countMax && !this.#probes.allowance.isSpent;
   }
 
-  #isWithin({ parameters }: Pick<SizedModel, "parameters">, { parameters: others }: SizedModel): boolean {
+  #isWithin({ parameters }: SizedModel, { parameters: others }: SizedModel): boolean {
     return Object.keys({ ...parameters, ...others }).every((name) =>
       this.#space.limiting.includes(name)
         ? parameters[name] <= others[name]
@@ -151,6 +121,6 @@ export class Descent {
   }
 
   #valueOf(name: string): number {
-    return Number(this.best.parameters[name]);
+    return Number(this.#best.parameters[name]);
   }
 }

@@ -1,12 +1,12 @@
 /** The climb to a size that is too large, and the rows of an undecided property, on recorded results. No search runs. */
 import { describe, expect, test } from "vitest";
+import type { Profile } from "../../../src/check/questions/profile.ts";
 import { Climb } from "../../../src/check/sizes/climb.ts";
 import { decidingRow } from "../../../src/check/sizes/decide.ts";
 import { fallbackRows } from "../../../src/check/sizes/fallback.ts";
 import { listedSteps } from "../../../src/check/sizes/listed-row.ts";
 import type { PlannedRow, SearchedRow } from "../../../src/check/sizes/row.ts";
 import { searchUndecided } from "../../../src/check/sizes/undecided.ts";
-import type { Profile } from "../../../src/check/trials/questions/profile.ts";
 import { type Recorded, recordedRow, sourceOf, wordsOf } from "./recorded.ts";
 
 const budget = (name: string) => ({ name, role: "bound", value: 3, lowest: 1, isBudget: true });

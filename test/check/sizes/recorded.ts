@@ -1,8 +1,8 @@
 /** Rows with made-up results, and a source that returns them in place of searches. */
 import { checkOptions, type RawOptions } from "../../../src/check/options/options.ts";
+import type { Profile } from "../../../src/check/questions/profile.ts";
 import { type EndedRow, type PlannedRow, type SearchedRow, valuesOf } from "../../../src/check/sizes/row.ts";
 import type { RowSource } from "../../../src/check/sizes/row-runner.ts";
-import type { Profile } from "../../../src/check/trials/questions/profile.ts";
 
 const FAULTS = ["restart", "pause", "crash"];
 const ACTIONS = ["Vote", "Recover"];

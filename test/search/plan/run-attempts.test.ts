@@ -1,7 +1,8 @@
 /** The order in which a check restarts its search. No spec causes a bug or all restarts, so the search is a mock. */
 
 import { afterEach, expect, test, vi } from "vitest";
-import { speedAdvice } from "../../../src/check/advice/speed.ts";
+import type { AdvisedCheck } from "../../../src/check/advice/advice.ts";
+import { slowCode } from "../../../src/check/advice/speed.ts";
 import { runAttempts } from "../../../src/check/attempts/run-attempts.ts";
 import { needsMessages } from "../../../src/engine/ignore/ignore-off.ts";
 import { FIRST_ATTEMPT } from "../../../src/engine/ignore/learner.ts";
@@ -37,7 +38,7 @@ async function restarted(errors: readonly (Error | Halt)[], given: TestOptions =
   return {
     found,
     searches,
-    advice: speedAdvice(found)
+    advice: slowCode({ run: { declared: { variables: [] } }, result: found } as unknown as AdvisedCheck)
       .map(({ reason }) => reason)
       .join(),
     stderr: write.mock.calls.join(),

@@ -45,11 +45,9 @@ test("a trace that spends seven coins shrinks to the three that the failure need
   const probes = new Probes({ spec, space, violation: violation!, options, seed: 1, walkSteps: 0 });
   expect(probes.search(space.with(space.given, "coins", 3)!)).toBe("too large");
   const descent = new Descent(space.given, space, probes, (sized) => sized);
-  Array.from(descent.steps());
-  expect(descent.best.parameters.coins).toBe(3);
+  expect(descent.lowest(null).parameters.coins).toBe(3);
   // Once the allowance is spent, a descent keeps what it has.
   while (!probes.allowance.isSpent) probes.search(space.with(space.given, "coins", 3)!);
   const late = new Descent(space.given, space, probes, (sized) => sized);
-  Array.from(late.steps());
-  expect([late.best.parameters.coins, late.isOutOfProbes]).toEqual([7, true]);
+  expect(late.lowest(null).parameters.coins).toBe(7);
 });

@@ -92,9 +92,9 @@ function lowestByProbes(around: VariedModels, request: LoweringRequest): Lowest 
     lowestForViolation(space, sized, other, ignoreOff);
   const probes = new Probes({ spec, space, violation, options, seed: SEED, walkSteps: WALK_STEPS });
   const descent = new Descent(lowestFor(space.given, violation), space, probes, lowestFor);
-  Array.from(descent.steps([], fewer === null ? fewest : null));
+  const sized = descent.lowest(fewer === null ? fewest : null);
   const way = probes.found ?? fewer;
-  return way && { sized: descent.best, way };
+  return way && { sized, way };
 }
 
 /** One node less saves more than any budget, so these searches have no allowance. They end after the first that is too large. */

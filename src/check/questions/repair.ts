@@ -1,11 +1,11 @@
 /** Finds the arguments with which `diff` compares a failure with its repair. */
 
-import { orElse } from "../../../base/errors.ts";
-import type { Violation } from "../../../engine/step/trace.ts";
-import { declaredWith, type ParameterAssignment } from "../../../search/bounds/declare.ts";
-import { repairsOf } from "../../compare/repair.ts";
-import { keysText } from "../../options/repeat-keys.ts";
-import { guideAlong } from "../../simulate/trace-guide.ts";
+import { orElse } from "../../base/errors.ts";
+import type { Violation } from "../../engine/step/trace.ts";
+import { declaredWith, type ParameterAssignment } from "../../search/bounds/declare.ts";
+import { repairsOf } from "../compare/repair.ts";
+import { keysText } from "../options/repeat-keys.ts";
+import { guideAlong } from "../simulate/trace-guide.ts";
 import type { AskedModel } from "./question.ts";
 
 export interface RepairQuestion {

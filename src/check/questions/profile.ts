@@ -1,12 +1,12 @@
 /** The facts about a model that the search of other sizes needs, and that only its declarations show. */
 
-import { whyNoPaths } from "../../../reduce/paths/accepted.ts";
-import { mayReduce, whyNotReduced } from "../../../reduce/reduce-off.ts";
-import { type ParameterAssignment, startableWith } from "../../../search/bounds/declare.ts";
-import { type Resizing, resizingsOf } from "../../../search/bounds/resizing.ts";
-import { ANY } from "../../../spec/faults/amounts.ts";
-import { impliedFaults } from "../../../spec/faults/implied.ts";
-import { STANDARD_FAULTS } from "../../../spec/faults/index.ts";
+import { whyNoPaths } from "../../reduce/paths/accepted.ts";
+import { mayReduce, whyNotReduced } from "../../reduce/reduce-off.ts";
+import { type ParameterAssignment, startableWith } from "../../search/bounds/declare.ts";
+import { type Resizing, resizingsOf } from "../../search/bounds/resizing.ts";
+import { ANY } from "../../spec/faults/amounts.ts";
+import { impliedFaults } from "../../spec/faults/implied.ts";
+import { STANDARD_FAULTS } from "../../spec/faults/index.ts";
 import type { AskedModel } from "./question.ts";
 
 export interface Profile {
