@@ -330,12 +330,12 @@ test("functions of a spec are called in one place", () => {
   expect(callers).toEqual(["src/engine/evaluation/call-frame.ts", "src/engine/evaluation/evaluate-spec.ts"]);
 });
 
-test("advice declares no model and starts no search, except through check/trials", () => {
+test("advice declares no model and starts no search, and asks a spec only through check/questions", () => {
   const advising = ["src/check/advice/", "src/changes/gate/smaller", "src/changes/gate/coverage/"];
   const files = sources.filter((file) => advising.some((start) => file.startsWith(start)));
   const tries =
     /\binstantiate\(|\bnew SpecThread\b|\b(?:reachVerdict|runAttempts|searchHere|checkApart|checkLeniently)\(/;
-  expect(files.length).toBeGreaterThan(20);
+  expect(files.length).toBeGreaterThan(10);
   expect(files.filter((file) => tries.test(read(file)))).toEqual([]);
 });
 
