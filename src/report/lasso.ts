@@ -34,8 +34,8 @@ export function afterLast(ending: LassoLoop, last: number): string {
   return ending.loopTo === 0 ? "back to the initial state" : `back to the state after step ${ending.loopTo}`;
 }
 
-/** The reason why a behaviour that stops is fair. */
-export const NO_FAIR_ACTION = "no fair action is enabled";
+/** The reason why a behaviour that stops is fair. A fair action may still run there, without effect. */
+export const NO_FAIR_ACTION = "no fair action can change the state";
 
 /** An action with a fairness condition (`who`), and why the loop satisfies that condition. */
 export interface FairRow {
@@ -63,16 +63,21 @@ export function fairRows({ fair }: LassoLoop): FairRow[] {
   return groups(sorted, (one) => {
     const isAlone = enabled.length <= ROWS_MAX && one.isNeverPossible !== true;
     const kind = one.isNeverPossible === true ? "never" : String(isTaken(one));
-    return isAlone ? one.name : `${kind} ${one.name.replace(/\(.*$/s, "")}`;
-  }).map((group) => ({ who: withOthers(group), why: whyFair(group) }));
+    return isAlone ? one.name : `${kind} ${actionOf(one.name)}`;
+  }).map((group) => ({ who: withOthers(group.map(({ name }) => name)), why: whyFair(group) }));
 }
 
 function isTaken({ takenAt }: FairProcess): boolean {
   return takenAt !== null;
 }
 
-function withOthers([first, ...others]: readonly FairProcess[]): string {
-  return others.length === 0 ? first.name : `${first.name} and ${plural(others.length, "other")}`;
+/** Returns `Timeout` for `Timeout(n1)`. */
+export function actionOf(step: string): string {
+  return step.replace(/\(.*$/s, "");
+}
+
+export function withOthers([first, ...others]: readonly string[]): string {
+  return others.length === 0 ? first : `${first} and ${plural(others.length, "other")}`;
 }
 
 /** Returns a reason such as `taken at step 3` or `disabled after steps 3 and 5`. */
@@ -131,5 +136,5 @@ function passedOver({ fair }: LassoLoop): string {
   const [first, ...others] = never;
   if (first === undefined) return "";
   const why = others.length === 0 ? `it is ${whyFair(never)}` : "each is disabled at some point of the loop";
-  return `${withOthers(never)} ${others.length === 0 ? "is" : "are"} never taken. Weak fairness allows that, because ${why}.`;
+  return `${withOthers(never.map(({ name }) => name))} ${others.length === 0 ? "is" : "are"} never taken. Weak fairness allows that, because ${why}.`;
 }

@@ -237,6 +237,14 @@ export interface FairProcess {
   readonly isNeverPossible?: true;
 }
 
+/** A step that is enabled, but leaves the state as it is. */
+export interface IdleStep {
+  /** The text of the step, such as `Retry(n1)`. */
+  readonly action: string;
+  /** In the order in which the action read them. */
+  readonly reads: readonly ReadValue[];
+}
+
 export type ViolationKind =
   | "invariant"
   | "step"
@@ -297,7 +305,7 @@ export interface Violation {
   /** The message of the failed assertion or thrown error; otherwise empty. */
   readonly message: string;
   readonly trace: readonly TraceStep[];
-  /** The values that the property read, each with the step that wrote it. */
+  /** The values that the property read, each with the step that wrote it. For a temporal one: its goal, in the last state. */
   readonly reads: readonly ReadValue[];
   /** The step after the end of `trace` whose action failed an assertion or threw. */
   readonly failedStep?: AttemptedStep;
@@ -317,6 +325,10 @@ export interface Violation {
   readonly cannotEnd?: true;
   /** For a temporal property: the loop at the end of the trace. */
   readonly ending?: LassoLoop;
+  /** The fair steps that only run without effect in the loop or the last state. In a deadlock, any such steps. Absent if none. */
+  readonly idleSteps?: readonly IdleStep[];
+  /** The steps that could change one of those states, but have no fairness, such as `Send(n1)`. Absent if none, and in TLA+. */
+  readonly unfairSteps?: readonly string[];
   /** Set if the temporal property was shown to hold with weak fairness for these actions, each of which is needed. */
   readonly missingFairness?: readonly string[];
   /** The earlier changes that led to the failure. Absent if they are unknown, as for a deadlock. */

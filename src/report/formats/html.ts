@@ -95,6 +95,8 @@ function snapshotOf(input: ReportInput): Snapshot {
         ...{ kind, property, instance, message, reads, location },
         story: [...storyOf(violation, run), ...resizedInWords(run, result)],
         ...(ending && { ending }),
+        ...(violation.idleSteps && { idleSteps: violation.idleSteps }),
+        ...(violation.unfairSteps && { unfairSteps: violation.unfairSteps }),
         ...(differsAt && { differsAt }),
         ...(causes && { causes: causes.map(({ step, what, by }) => ({ step, what, by })) }),
       },

@@ -70,7 +70,10 @@ export interface ReportedStep
 export type FailureFields = "property" | "question" | "instance" | "message" | "location" | "reads";
 
 export interface ReportedViolation
-  extends Pick<Violation, "kind" | "falseConjunct" | "explanation" | FailureFields> {
+  extends Pick<
+    Violation,
+    "kind" | "falseConjunct" | "explanation" | "idleSteps" | "unfairSteps" | FailureFields
+  > {
   /** A one-line headline: the property, the number of steps, and the location. */
   readonly title: string;
   /** The spec's description of the property; may be empty. */
@@ -401,6 +404,8 @@ function reportedViolation(violation: Violation, run: RunInfo, fullStates: boole
     loopTo: ending?.loopTo ?? null,
     ...(ending === undefined ? {} : { fair: ending.fair }),
     ...(ending?.unfair && { unfair: ending.unfair }),
+    ...(violation.idleSteps && { idleSteps: violation.idleSteps }),
+    ...(violation.unfairSteps && { unfairSteps: violation.unfairSteps }),
     ...(ending?.dueAt === undefined ? {} : { dueAt: ending.dueAt }),
     reads,
     ...(violation.causes === undefined ? {} : { causes: violation.causes }),

@@ -26,7 +26,7 @@ export type PageHeader = ShownRun & {
 };
 
 /** The violation at the end of a trace. */
-export interface ShownFailure extends FailureNow, Pick<Violation, "ending"> {
+export interface ShownFailure extends FailureNow, Pick<Violation, "ending" | "idleSteps" | "unfairSteps"> {
   /** Sentences that explain the failure; see report/story.ts. Absent if the causes were not computed. */
   readonly story?: readonly string[];
   /** The earlier changes that a later step or the failure depended on. Absent if the causes were not computed. */

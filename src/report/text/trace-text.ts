@@ -33,7 +33,7 @@ import { labelled } from "./labels.ts";
 import { nodeTableLines } from "./node-table-text.ts";
 import { readRows } from "./read-rows.ts";
 import { stackLines } from "./stack-text.ts";
-import { stallLines } from "./stall-text.ts";
+import { idleLines, stallLines } from "./stall-text.ts";
 import type { Paint } from "./style.ts";
 import { conjunctRows, narrowRow, stepDetails } from "./tla-rows.ts";
 import { ORIGIN_IN_WORDS, type TraceOrigin } from "./trace-origin.ts";
@@ -430,18 +430,15 @@ function failureValueLines(violation: Violation, run: TracedModel, options: Text
   const { kind, property, instance, trace, reads, ending } = violation;
   const { paint, width } = options;
   const lastState = (): string[] => stateLines(trace.at(-1)!.state, run, width, "  ");
-  if (ending !== undefined) {
-    return stallLines(violation, lastState, options);
-  }
+  if (ending !== undefined || kind === "no-progress") return stallLines(violation, lastState, options);
   const isAction = kind === "assertion" || kind === "action-error";
-  if (kind === "no-progress") return [paint.strong("The fair runs began in this state:"), ...lastState()];
   if (kind === "deadlock") {
     const why = violation.message === "" ? "No action is enabled" : "No step of the protocol has an effect";
     const heading = violation.cannotEnd
       ? "The protocol cannot finish from this state:"
       : `${why} in this state:`;
     const remedy = notation() === undefined ? hang("", deadlockRemedy(violation, run), width) : [];
-    return [paint.strong(heading), ...lastState(), ...remedy];
+    return [paint.strong(heading), ...lastState(), ...idleLines(violation, options), ...remedy];
   }
   if (isAction && (!options.compact || reads.length === 0))
     return [paint.strong("The action failed in this state:"), ...lastState()];

@@ -3,6 +3,7 @@
 import type { Engine } from "../../engine/engine.ts";
 import type { Finding } from "../../engine/properties/findings.ts";
 import { endingOf, type LassoTrace } from "../../engine/step/lasso-check.ts";
+import { stallOf } from "../../engine/step/stall.ts";
 import { boundText } from "../../engine/step/step-text.ts";
 import { Stepper } from "../../engine/step/stepper.ts";
 import type { Violation } from "../../engine/step/trace.ts";
@@ -231,9 +232,9 @@ export class TemporalSearch {
       instance: boundText(instance.bound),
       message: "",
       trace,
-      reads: [],
       location: declared.location,
       ending: endingOf(stepper, declared, instance.bound, lasso),
+      ...stallOf(stepper, { property: declared, bound: instance.bound }, values, loopTo),
       ...missingFairnessOf(stepper, declared),
     };
   }

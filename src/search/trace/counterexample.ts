@@ -22,6 +22,7 @@ import { type ReadBy, readValues } from "../../engine/step/evaluate.ts";
 import { explanationIn } from "../../engine/step/explanation.ts";
 import { givenBefore } from "../../engine/step/given-steps.ts";
 import { stackOf, withLongStacks } from "../../engine/step/stack.ts";
+import { idleStepsAtEnd } from "../../engine/step/stall.ts";
 import { attemptedStep, boundText, callText } from "../../engine/step/step-text.ts";
 import { type Parts, readerOf, Stepper, type Successor } from "../../engine/step/stepper.ts";
 import { falseConjunctIn } from "../../engine/step/subformulas.ts";
@@ -341,6 +342,7 @@ function describe(finding: Finding, context: TraceContext, { start, steps }: Enc
       failure !== null &&
       "bound" in failure &&
       explanationIn(finding.check!.property!, failure.bound, readerOf(after))),
+    ...(finding.kind === "deadlock" && context.whyStuck === null && idleStepsAtEnd(stepper, values)),
     trace: withRelevance(trace, reads),
     reads,
     ...(failure !== null &&

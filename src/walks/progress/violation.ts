@@ -4,6 +4,7 @@
  */
 
 import { endingOf } from "../../engine/step/lasso-check.ts";
+import { stallOf } from "../../engine/step/stall.ts";
 import { boundText } from "../../engine/step/step-text.ts";
 import { Stepper } from "../../engine/step/stepper.ts";
 import type { Violation } from "../../engine/step/trace.ts";
@@ -61,7 +62,7 @@ function violationOf(system: ModelSystem, finding: ProgressFinding): Violation |
     property: property.name,
     instance: boundText(bound),
     trace,
-    reads: [],
+    ...stallOf(stepper, { property, bound }, values, loopTo),
     location: property.location,
     ...missingFairnessOf(stepper, property),
   };
@@ -94,7 +95,7 @@ function stallText({ sweeps, isBeyond, actions }: StalledRun): string {
   const where = isBeyond ? ", without faults and beyond the bounds," : ", without faults,";
   const end =
     actions.length === 0
-      ? "One run ended with no fair action enabled"
+      ? "One run ended where no fair action can change the state"
       : `The longest had ${sweeps} sweeps, and kept taking ${actions.join(", ")}`;
   return `From the last state, ${STALL_RUN_COUNT} runs of the fair actions${where} did not reach the goal. ${end}.`;
 }
