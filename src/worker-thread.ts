@@ -75,7 +75,7 @@ class WorkerJob {
     restart: (why) => this.#port.post({ type: "restart", why }),
     beganAgain: (objection) => this.#port.post({ type: "began again", objection }),
     discarded: (effort) => this.#port.post({ type: "discarded", effort }),
-    census: (census) => this.#port.post({ type: "census", census }),
+    costliest: (costliest) => this.#port.post({ type: "costliest", costliest }),
     wantsTester: () => this.#port.post({ type: "wants tester" }),
     growing: (growing) => this.#port.post({ type: "growing", growing }),
     found: (names) => this.#port.post({ type: "found", names }),

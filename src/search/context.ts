@@ -18,6 +18,7 @@ import type { Model } from "../spec/model/model.ts";
 import { AuditHooks } from "./audit/hooks.ts";
 import { statesAt } from "./bfs/levels.ts";
 import { type ViewFilter, viewFilter } from "./bfs/view-filter.ts";
+import { type Costliest, timeEvaluations } from "./bottleneck.ts";
 import { Senders } from "./census/senders.ts";
 import type { Checkpoint } from "./checkpoint/checkpoint.ts";
 import { DISK } from "./disk/control.ts";
@@ -31,14 +32,14 @@ import { watchBroadcasts } from "./methods/all-to-all.ts";
 import { hasTrait } from "./methods/search-kind.ts";
 import type { SearchOptions } from "./options.ts";
 import type { Phase, PhaseId, Phases } from "./phase.ts";
-import type { Census, Effort } from "./result.ts";
+import type { Effort } from "./result.ts";
 import { ResultData, type SearchData } from "./result-data.ts";
 
 /** Sends a worker's results to the main thread. `place` is the index of a violation in the search's final result. */
 export interface Reporter {
   /** Reports the variables that keep growing in a long search, or why a reduced search is slow; "" for neither. */
   readonly growing: (growing: string) => void;
-  readonly census?: (census: Census) => void;
+  readonly costliest?: (costliest: Costliest) => void;
   readonly outcomes: (outcomes: SearchData) => void;
   /** Reports the names of all findings so far, in case the search ends before it has their traces. */
   readonly found?: (names: readonly string[]) => void;
@@ -128,6 +129,14 @@ export class WorkerContext {
     engine.noteSpecErrors(this.specErrors);
     watchBroadcasts(engine);
     this.senders = new Senders(engine);
+    // Most evaluations of TLA+ take a shorter way, which is not timed.
+    if (
+      worker === 0 &&
+      options.task === undefined &&
+      model.frontEnd === null &&
+      reporter.costliest !== undefined
+    )
+      timeEvaluations(engine, reporter.costliest);
     if (options.plan.skipsIdle) engine.idle = new IdleSteps(engine, this.specErrors);
     const hasWholeLevels = () => view === null && !this.isOnDisk && !this.resultData.isSampled;
     const finalChecks = { hasWholeLevels, learner, isFirst: worker === 0 };

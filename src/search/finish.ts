@@ -5,6 +5,7 @@ import { CONTROL } from "../engine/store/memory.ts";
 import { appliedView } from "../spec/model/front-end.ts";
 import { TAG } from "../spec/values/tags.ts";
 import { obstaclesToLearning } from "./attempt/obstacles.ts";
+import { GrowingRuns } from "./bfs/growing-run.ts";
 import { growing } from "./bfs/unbounded.ts";
 import { censusOf } from "./census/census.ts";
 import type { WorkerContext } from "./context.ts";
@@ -12,6 +13,11 @@ import { concluded } from "./ordered/conclusion.ts";
 import { PHASE, type PhaseId } from "./phase.ts";
 import type { Undecided } from "./stopped.ts";
 import { traceContext } from "./trace/trace-context.ts";
+
+/** A run begins in the best of this many states of the last level. */
+const RUN_STARTS = 64;
+/** The main thread terminates a worker that takes long to stop, so the runs get only this time. */
+const RUNS_MS = 700;
 
 export function finish(context: WorkerContext): PhaseId {
   const { engine, options, resultData, isOnDisk } = context;
@@ -48,10 +54,16 @@ function withSteps(undecided: Undecided, context: WorkerContext): Undecided {
 export function growingVariables(context: WorkerContext, isExact: boolean): string {
   const { model, memory, parts } = context.engine;
   const { frontEnd } = model;
+  const depth = context.control[CONTROL.levelCount] - 1;
+  let runs: GrowingRuns | undefined;
   return growing(
     {
       variables: model.variables,
-      depth: context.control[CONTROL.levelCount] - 1,
+      depth,
+      isUnlimited(variable) {
+        runs ??= runsFrom(context, depth, isExact ? Number.POSITIVE_INFINITY : performance.now() + RUNS_MS);
+        return runs.existsFor(variable);
+      },
       width: (at) => memory.levels[2 * at + 1],
       statesAt: (at, count) => context.statesAt(at, count),
       value(kind, part) {
@@ -65,4 +77,10 @@ export function growingVariables(context: WorkerContext, isExact: boolean): stri
       hasUnusedView: frontEnd.view !== null && appliedView(frontEnd, context.options.trustsView) === null,
     },
   );
+}
+
+function runsFrom(context: WorkerContext, depth: number, deadline: number): GrowingRuns {
+  const { values } = context.engine.transitions;
+  const starts = Iterator.from(context.statesAt(depth, RUN_STARTS)).take(RUN_STARTS);
+  return new GrowingRuns(values.declared, starts.map((ids) => values.all(ids)).toArray(), deadline);
 }

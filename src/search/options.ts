@@ -6,7 +6,7 @@ import type { PropertySelection } from "../spec/selection.ts";
 import type { CheckpointOptions } from "./checkpoint/options.ts";
 import type { WorkerTask } from "./methods/search-kind.ts";
 import type { Plan } from "./plan/plan.ts";
-import type { Census, Progress } from "./result.ts";
+import type { Progress } from "./result.ts";
 
 export interface SearchOptions {
   /** The method and the reductions. */
@@ -86,10 +86,6 @@ export interface SearchHooks {
   /** Called once the spec is loaded, with the data that `prepare` returned for the caller. */
   readonly onLoaded?: (told: unknown) => void;
   readonly onProgress?: (progress: Progress) => void;
-  /** Called when an attempt has been given up, before the next one reports its progress. */
-  readonly onNextAttempt?: (because: string) => void;
-  /** Called once in a long search whose levels still grow. */
-  readonly onCensus?: (census: Census) => void;
   /** Called with each report of a batch of walks. The search does not read it; see walks/batch.ts. */
   onWalks?(report: object): void;
   /** Called with the lasso or stall of a guided search, before that search has audited the spec. */

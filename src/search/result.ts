@@ -138,6 +138,22 @@ export interface Effort {
   readonly actions: readonly string[];
 }
 
+/** An action or a variable, and the time that its evaluations took. */
+export interface TimeSpent {
+  readonly name: string;
+  readonly location: Place | null;
+  readonly seconds: number;
+}
+
+/** A measurement, which differs between runs. No verdict depends on it. */
+export interface Bottleneck {
+  /** The time of the search. */
+  readonly seconds: number;
+  readonly action?: TimeSpent;
+  /** An evaluation counts for the variable with the most values among those that it read. */
+  readonly variable?: TimeSpent & { readonly values: number };
+}
+
 export type StateCounts = SearchResult["states"];
 
 /** The result as a search returns it. `judged` in report/conclusion.ts gives it a verdict. */
@@ -158,6 +174,8 @@ export interface SearchResult {
   readonly effort?: Effort;
   /** Set if a large exhaustive search has stopped. */
   readonly census?: Census;
+  /** Set if one action or variable has taken most of the time of a slow search. */
+  readonly bottleneck?: Bottleneck;
   /** The id sets that symmetry reduction permuted. */
   readonly symmetry: readonly string[];
   readonly workers: number;
@@ -366,8 +384,6 @@ export interface Progress extends Omit<StateCounts, "boundTerminal"> {
   readonly isDeciding?: boolean;
   /** Set while a resumed search reads its checkpoint. The counts and the depth are incomplete until then. */
   readonly isRestoring?: true;
-  /** The work that the search does while its counts stand still, such as "testing the rounds". */
-  readonly task?: string;
   /** Set while the states of a library's nodes are audited. */
   readonly audited?: { readonly done: number; readonly count: number };
   /** Set while `--simulate` takes random walks, which store no states. */
@@ -377,24 +393,10 @@ export interface Progress extends Omit<StateCounts, "boundTerminal"> {
   readonly found?: FoundFailure;
   /** Set in a large search: how to make it smaller. */
   readonly advice?: string;
-  /** Set while another size than the main one is searched: its values, as in `requests=2`. */
+  /** Set in a check of several sizes: "main size", or the values of another one, as in `requests=2`. */
   readonly row?: string;
-  /** The attempts that the search has given up before this one, if they have reported any progress. */
-  readonly earlier?: readonly EarlierAttempt[];
-  /** Set in a long search whose levels still grow: what makes the model large. */
-  readonly size?: string;
   /** Names the variables that keep growing in a long search, or says why a reduced search is slow; may be empty. */
   readonly growing: string;
-}
-
-export interface EarlierAttempt {
-  /** The states or sets that it has stored, or the cases that it has solved. */
-  readonly count: number;
-  readonly unit: "state" | "set" | "case";
-  /** The time of the search at its end. */
-  readonly seconds: number;
-  /** Why it was given up. */
-  readonly because: string;
 }
 
 /** The properties that prevent `m.rounds`, or the learning of an `m.ignore`. A check can leave out all of them. */

@@ -9,8 +9,7 @@
 import { STOP } from "../engine/stop.ts";
 import { CONTROL, type SharedMemory, STATS, total } from "../engine/store/memory.ts";
 import { AUDIT } from "./audit/control.ts";
-import { BFS, WITH_CENSUS } from "./bfs/control.ts";
-import { currentTask } from "./current-task.ts";
+import { BFS } from "./bfs/control.ts";
 import { DISK } from "./disk/control.ts";
 import { LIVENESS } from "./liveness/control.ts";
 import { MemoryGauge } from "./memory/memory-gauge.ts";
@@ -28,9 +27,6 @@ const PROGRESS_MS = 250;
 
 /** After this time, the workers first look for variables that keep growing. The time between looks then doubles. */
 const GROWTH_FIRST_MS = 10_000;
-
-/** From this time on, the next such look also takes the census, unless the levels shrink. */
-const CENSUS_MS = 20_000;
 
 const DECIDING: ReadonlySet<number> = new Set([PHASE.count, PHASE.trim, PHASE.follow, PHASE.fairScc]);
 
@@ -92,7 +88,6 @@ export class SearchMonitor {
   #growthDueMs = GROWTH_FIRST_MS;
   readonly #levels: number[] = [];
   growing = "";
-  hasCensus = false;
   /** The time that the search took in earlier processes, before it was resumed. */
   secondsBefore = 0;
   /** The workers that are looking for the causes of violations. Null until every worker has reported its results. */
@@ -206,8 +201,7 @@ export class SearchMonitor {
     const elapsedMs = now - this.#started;
     if (elapsedMs < this.#growthDueMs) return;
     this.#growthDueMs = 2 * elapsedMs;
-    const wantsCensus = this.#hooks.onCensus !== undefined && !this.hasCensus && elapsedMs >= CENSUS_MS;
-    this.#watched.control[BFS.growthWanted] = wantsCensus ? WITH_CENSUS : 1;
+    this.#watched.control[BFS.growthWanted] = 1;
   }
 
   get #isCheckingAtLimit(): boolean {
@@ -344,7 +338,6 @@ export class SearchMonitor {
         : {}),
       ...(count > 0 && { audited: { done: Math.min(control[AUDIT.digests], count), count } }),
       ...(isRestoring && { isRestoring }),
-      task: currentTask(control, countsSets),
       growing: this.growing,
     });
   }

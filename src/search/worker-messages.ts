@@ -8,11 +8,12 @@ import type { OuterChange } from "../sanitizer/outer-changes.ts";
 import type { Observation } from "../spec/doubts.ts";
 import type { Model } from "../spec/model/model.ts";
 import type { Halt } from "./attempt/outcome.ts";
+import type { Costliest } from "./bottleneck.ts";
 import type { CheckpointSchema } from "./checkpoint/checkpoint.ts";
 import type { LoadedSpec, SearchOptions, UnloadedSpec } from "./options.ts";
 import type { WalkerReport } from "./ordered/walk-program.ts";
 import type { Method } from "./plan/plan.ts";
-import type { Census, Effort } from "./result.ts";
+import type { Effort } from "./result.ts";
 import type { SearchData } from "./result-data.ts";
 
 export type WorkerMessage =
@@ -24,7 +25,7 @@ export type WorkerMessage =
   | { readonly type: "restart"; readonly why: string }
   | { readonly type: "began again"; readonly objection: Objection }
   | { readonly type: "discarded"; readonly effort: Effort }
-  | { readonly type: "census"; readonly census: Census }
+  | { readonly type: "costliest"; readonly costliest: Costliest }
   | { readonly type: "wants tester" }
   | { readonly type: "growing"; readonly growing: string }
   | { readonly type: "observed"; readonly observation: Observation }

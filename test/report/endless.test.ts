@@ -60,7 +60,7 @@ const SAYS: Readonly<Record<string, readonly [loop: string, stop: string]>> = {
     "4: Exit(p2); back to the state after step 1",
     "1: Want(p1); the system may stay in this state forever",
   ],
-  github: ["Step 4, Exit(p2), leads back to the state after step 1.", "No fair action is enabled"],
+  github: ["Step 4, Exit(p2), leads back to the state after step 1.", "No fair action can change the state"],
   markdown: [
     "After step 4: back to the state after step 1.",
     "After step 1: the system may stay in this state forever.",

@@ -20,6 +20,7 @@ import { Stepper } from "../../engine/step/stepper.ts";
 import type { FirstDifference, TraceStep, Violation } from "../../engine/step/trace.ts";
 import { traceStep } from "../../engine/step/trace-step.ts";
 import { suitsReduce } from "../../reduce/reduce-off.ts";
+import { muted } from "../../sanitizer/patches/spec-console.ts";
 import { readPrinted } from "../../sanitizer/printed.ts";
 import { FOR_MESSAGES, followPlanHere } from "../../search/attempt/in-thread.ts";
 import type { ParameterAssignment } from "../../search/bounds/declare.ts";
@@ -221,7 +222,6 @@ export async function smallerModels(
   request: LoweringRequest,
 ): Promise<SmallerModel[]> {
   const { smallerModelsOf } = await import("./repair/smaller-models.ts");
-  const { muted } = await import("../../check/replay/scenario-model.ts");
   return muted(() => smallerModelsOf(version.loaded!.spec, sizedModelOf(given)!, request));
 }
 

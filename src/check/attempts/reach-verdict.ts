@@ -32,7 +32,6 @@ export async function reachVerdict(spec: SpecToCheck, surroundings: Surroundings
   const { plan, result, objection } = await followPlan<LastSearch | null>(
     { ...asked.search.plan, shortcutsOff: asked.switchedOff?.shortcuts ?? [] },
     async (plan, before) => {
-      if (before !== null) surroundings.hooks.onNextAttempt?.(before.objection!.because);
       const options = optionsFor(plan, asked, secondsLeft(asked, before));
       try {
         const early = tester.begin(options);

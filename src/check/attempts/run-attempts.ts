@@ -46,7 +46,6 @@ export async function runAttempts<Spec extends LoadedSpec | UnloadedSpec>(
     const whyWhole = plan.splits === "never" ? before?.result.failure : null;
     // Report a bug here, so that every command shows it, however this attempt ends.
     if (whyWhole?.kind === "internal") writeInternalError(whyWhole.message);
-    if (before !== null) hooks.onNextAttempt?.(before.objection!.because);
     if (before !== null) options = await withNewCheckpoint(options, before.plan, plan, hooks);
     const outcome = await searchOnce(spec, withPlan(options, plan), hooks);
     const found = resultOfAttempt(outcome);

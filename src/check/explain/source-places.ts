@@ -1,6 +1,6 @@
 import { isOfAction, type Violation } from "../../engine/step/trace.ts";
 import type { RunInfo } from "../../report/run-info.ts";
-import type { SearchFailure, SearchResult } from "../../search/result.ts";
+import type { Bottleneck, SearchFailure, SearchResult } from "../../search/result.ts";
 import { stackInSource } from "../debug/source-stack.ts";
 import type { Bundle } from "../load/bundle.ts";
 import { sourcePlace, stepsInSource, subformulaInSource } from "../load/source-map.ts";
@@ -18,7 +18,7 @@ export function withSourcePlaces(result: SearchResult, run: RunInfo, bundled: Bu
     ...(violation.stack && { stack: stackInSource(violation.stack, bundled) }),
     trace: stepsInSource(violation.trace, bundled),
   });
-  const { failure, symmetryOff, reduce } = result;
+  const { failure, symmetryOff, reduce, bottleneck } = result;
   return {
     ...result,
     violations: result.violations.map(inSource),
@@ -44,7 +44,16 @@ export function withSourcePlaces(result: SearchResult, run: RunInfo, bundled: Bu
       symmetryOff: { ...symmetryOff, location: sourcePlace(symmetryOff.location, bundled) },
     }),
     ...(reduce && { reduce: reduceInSource(reduce, bundled) }),
+    ...(bottleneck && { bottleneck: bottleneckInSource(bottleneck, bundled) }),
     ...(result.whyWhole && { whyWhole: placedFailure(result.whyWhole, bundled) }),
+  };
+}
+
+function bottleneckInSource({ seconds, action, variable }: Bottleneck, bundled: Bundle): Bottleneck {
+  return {
+    seconds,
+    ...(action && { action: { ...action, location: sourcePlace(action.location, bundled) } }),
+    ...(variable && { variable: { ...variable, location: sourcePlace(variable.location, bundled) } }),
   };
 }
 

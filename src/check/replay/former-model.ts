@@ -1,11 +1,12 @@
 /** Chooses between a spec's current and former models (`m.isModelOf`) for recorded steps. */
 
 import { judge, type Scenario, type ScenarioClaim } from "../../engine/step/scenario.ts";
+import { muted } from "../../sanitizer/patches/spec-console.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import { asInRelease, MODEL_OF } from "../../spec/variants/former-models.ts";
 import type { LoadedFile } from "../load/load-spec.ts";
-import { attempt, modelForScenario, muted, shortcutsForScenario } from "./scenario-model.ts";
+import { attempt, modelForScenario, shortcutsForScenario } from "./scenario-model.ts";
 
 type Values = Readonly<Record<string, ParameterValue>>;
 

@@ -25,6 +25,7 @@ import { type ReplayFinding, type ReplayReport, replayedSteps } from "../../repo
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { useNotation } from "../../report/notation.ts";
 import type { RunInfo } from "../../report/run-info.ts";
+import { muted } from "../../sanitizer/patches/spec-console.ts";
 import type { SearchResult } from "../../search/result.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
@@ -48,7 +49,7 @@ import { restoredFiles, type TlaFiles } from "../options/tla-files.ts";
 import { declaredBy, runInfo } from "../prepare/model-info.ts";
 import { hasAction, parametersForSteps } from "./former-model.ts";
 import { scenarioError } from "./scenario-errors.ts";
-import { fitsExactly, modelForScenario, muted, shortcutsForScenario } from "./scenario-model.ts";
+import { fitsExactly, modelForScenario, shortcutsForScenario } from "./scenario-model.ts";
 
 /** The subject of an error in a scenario: a parameter, a step number (0 is the initial state), or the `expect` line. */
 export type ScenarioPart = { readonly parameter: string } | { readonly step: number } | "expect";

@@ -13,7 +13,7 @@ import {
   type ScenarioRun,
 } from "../../engine/step/scenario.ts";
 import { Stepper } from "../../engine/step/stepper.ts";
-import { mute } from "../../sanitizer/patches/spec-console.ts";
+import { muted } from "../../sanitizer/patches/spec-console.ts";
 import type { Model } from "../../spec/model/model.ts";
 
 export interface ScenarioAttempt {
@@ -69,16 +69,6 @@ export function shortcutsForScenario(
 /** Whether a trace replays with exactly its recorded values. True if the spec throws: the real replay reports that. */
 export function fitsExactly(model: Model, scenario: Scenario): boolean {
   return muted(() => attempt(model, scenario)).failsAt > scenario.steps.length;
-}
-
-/** Calls `work`, which only tries the spec's functions out, and discards what these functions print. */
-export function muted<T>(work: () => T): T {
-  mute(true);
-  try {
-    return work();
-  } finally {
-    mute(false);
-  }
 }
 
 export function attempt(model: Model, scenario: Scenario): ScenarioAttempt {

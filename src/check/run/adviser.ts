@@ -16,7 +16,6 @@ import { nextCommands } from "../advice/next-commands.ts";
 import { afterNothingFound } from "../advice/nothing-found.ts";
 import { outlookAdvice } from "../advice/outlook.ts";
 import { checkOfRepair } from "../advice/repair-check.ts";
-import { withSizeInProgress } from "../advice/size.ts";
 import { largestSizeAdvice, regressionAdvice, severalSizesAdvice } from "../advice/sizes-advice.ts";
 import { namesShortcuts, shortcutAdvice, sizeAdvice, speedAdvice } from "../advice/speed.ts";
 import { strongestCheck } from "../advice/strongest.ts";
@@ -58,8 +57,7 @@ export function adviserFor(
   function advising(hooks: SearchHooks, options: CheckedOptions): SearchHooks {
     const explain = options.printsText ? needs.ofShortcuts : undefined;
     // The advice of an outer hook takes precedence.
-    const withSize = withSizeInProgress(ignore.watching(hooks), bundling);
-    return withAdvice(withPlacesInProgress(withSize, bundling), options, explain);
+    return withAdvice(withPlacesInProgress(ignore.watching(hooks), bundling), options, explain);
   }
 
   async function advised(check: Checked): Promise<RunInfo> {

@@ -10,7 +10,6 @@ import { freeReserved } from "../../search/memory/reserved.ts";
 import type { SearchHooks } from "../../search/options.ts";
 import type { Progress, SearchResult } from "../../search/result.ts";
 import { searchInThreads } from "../../search/search.ts";
-import { withEarlierAttempts } from "../attempts/earlier-attempts.ts";
 import { FailureProgress } from "../attempts/failure-progress.ts";
 import { reachVerdict } from "../attempts/reach-verdict.ts";
 import type { SearchOnce } from "../attempts/run-attempts.ts";
@@ -230,9 +229,7 @@ export class RowRunner {
   async #search(row: PlannedRow, running: RunningRow, lane: WorkerShare): Promise<SearchedRow> {
     const { bundling, file } = this.#spec;
     const options = this.#withTimeLeft(row);
-    const own = this.#hooksOf(row, running, lane);
-    // The searches of a simulation have their own progress.
-    const hooks = options.seed === null ? withEarlierAttempts(own, bundling) : own;
+    const hooks = this.#hooksOf(row, running, lane);
     const progress = new FailureProgress(hooks);
     this.#progresses.push(progress);
     const limit =
@@ -277,11 +274,11 @@ export class RowRunner {
     const secondsBefore = (performance.now() - this.#began) / 1000;
     const size =
       row.role === "main"
-        ? null
+        ? "main size"
         : valuesInWords({ parameters: valuesOf(row.options.parameters) }, this.asked.parameters);
     const show = (own: Progress): void => {
       const progress = this.#outOfReach === undefined ? own : { ...own, advice: this.#outOfReach };
-      if (size === null) onProgress?.(progress);
+      if (this.asked.sizes !== "several") onProgress?.(progress);
       else onProgress?.({ ...progress, seconds: secondsBefore + progress.seconds, row: size });
     };
     return {

@@ -116,6 +116,8 @@ export class ActionEvaluations {
   onReads: ((action: number, evaluation: ActionEvaluation) => void) | null = null;
   /** Called for every new observed evaluation. Unlike `onReads`, they serve only advice. */
   readonly outcomeWatchers = new Set<OutcomeWatcher>();
+  /** Called for every new observed evaluation, with the time that it and its audit took. */
+  onTimed: ((action: Instance["action"], reads: readonly Read[], seconds: number) => void) | null = null;
   /** The hook of idle/idle-steps.ts, called for every new observed evaluation. Only the memoized row is reduced. */
   reduce: ((instance: Instance, ids: Int32Array, evaluation: ActionEvaluation) => ReducedEvaluation) | null =
     null;
@@ -265,6 +267,7 @@ export class ActionEvaluations {
 
   /** `plainReads`: the reads of a rejected plain evaluation. The key begins with them, as for an accepted one. */
   #evaluateObserved(instance: Instance, message: number, ids: Int32Array, plainReads: number[]): number {
+    const began = performance.now();
     const evaluation = this.observe(instance, message, ids);
     const wrote = mapped(evaluation.outcomes, (outcome) => outcome.wrote);
     const limits = evaluation.boundsHit | this.#spentBy(evaluation);
@@ -276,6 +279,7 @@ export class ActionEvaluations {
     this.onReads?.(instance.action.ordinal, evaluation);
     for (const watch of this.outcomeWatchers) watch(instance, message, evaluation.outcomes);
     const beyond = this.onEvaluation?.(instance, message, ids, evaluation) ?? [];
+    this.onTimed?.(instance.action, evaluation.reads, (performance.now() - began) / 1000);
     const reduced = this.reduce?.(instance, ids, evaluation);
     const reads = [
       ...mapped(this.plain === null ? evaluation.reads : wholeReads(evaluation.reads), (read) =>

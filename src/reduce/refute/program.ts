@@ -79,7 +79,6 @@ export class RefutingProgram {
     engine.refresh();
     // The outcomes expect a level. It stays empty.
     control[CONTROL.levelCount] = 1;
-    reporter.growing("the search of sets has no verdict so far, so dscheck now looks for a counterexample");
     const specError = this.#searches()
       .map((search) => ignoringErrors(() => this.#collect(search)))
       .find(isMistake);

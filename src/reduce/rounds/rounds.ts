@@ -8,7 +8,6 @@
  */
 
 import { EMPTY_LINK } from "../../engine/parts/part-values.ts";
-import { REDUCE } from "../../search/methods/reduce-control.ts";
 import type { RoundsDefinition } from "../../spec/model/definitions.ts";
 import { unlimitedRoundsOf } from "../../spec/rounds.ts";
 import { breaksRounds } from "../reduce-off.ts";
@@ -225,13 +224,7 @@ export class Rounds implements BoxCallWatcher {
       renumbering,
       mustEnd,
     });
-    const { control } = this.#space.engine.memory;
-    control[REDUCE.isTestingRounds] = 1;
-    try {
-      if (!untaken.run(new Set([...this.acts.sent, ...answers]))) return null;
-    } finally {
-      control[REDUCE.isTestingRounds] = 0;
-    }
+    if (!untaken.run(new Set([...this.acts.sent, ...answers]))) return null;
     if (relaxation !== null && relaxation.answers.size > answers.length) throw new AssumptionChanged();
     return untaken;
   }

@@ -1,20 +1,18 @@
 /**
- * Shows the progress of a search. On a terminal, the lines are rewritten in place. Otherwise a line is logged every 30
- * seconds, so a short run logs nothing. If a command runs several searches, each line names its search, and the first
+ * Shows the progress of a search in one line: its name, its count, and the time left. On a terminal, the line is rewritten
+ * in place. Otherwise it is logged every 30 seconds, so a short run logs nothing. If the caller names the search, the first
  * line is logged sooner. Until that line, the user cannot see which search is running.
  */
 
-import { bytes, capital, clock, hang, listed, short } from "../../base/text/layout.ts";
-import type { EarlierAttempt, Progress } from "../../search/result.ts";
-import { gapsInWords } from "../text/simulation-text.ts";
-import { type StatesLeft, statesLeft } from "./estimate.ts";
+import { capital, clock, hang, short, truncated } from "../../base/text/layout.ts";
+import type { Progress } from "../../search/result.ts";
+import { statesLeft } from "./estimate.ts";
 import { repeatText, stageText } from "./found-text.ts";
-
-/** A shorter attempt has hardly shown its counts. */
-const NOTICED_SECONDS = 2;
 
 const INTERVAL_MS = 200;
 const COLUMNS_MAX = 80;
+/** A narrow terminal keeps this much of the name, and loses the end of the line instead. */
+const NAME_LENGTH_MIN = 12;
 const PLAIN_SECONDS = 30;
 const NAMED_SECONDS = 10;
 /** Without a terminal, shrinking or confirming is logged once it has taken this long. */
@@ -32,7 +30,7 @@ export interface ProgressStream {
 
 export interface ProgressLine {
   show(progress: Progress): void;
-  /** Erases the lines from a terminal. Call it before printing anything else there. */
+  /** Erases the line from a terminal. Call it before printing anything else there. */
   clear(): void;
 }
 
@@ -51,28 +49,25 @@ export function progressLine(
 ): ProgressLine {
   if (stream === null) return { show() {}, clear() {} };
   const options = { estimate, name, now };
-  const lines = stream.isTTY === true ? movingLines(stream, options) : plainLines(stream, options);
-  return withFailures(stream, withLastingLines(stream, lines), name);
+  const lines = stream.isTTY === true ? movingLine(stream, options) : plainLines(stream, options);
+  return withFailures(stream, withNotices(stream, lines), name);
 }
 
-/** Prints each restart, the size, the advice and the finding of a large search once, in lasting lines. */
-function withLastingLines(stream: ProgressStream, lines: ProgressLine): ProgressLine {
+/** Prints once, in lasting lines, that the search may not end, and what to do then. */
+function withNotices(stream: ProgressStream, lines: ProgressLine): ProgressLine {
   const printed = new Set<string>();
-  const print = (key: string, label: string, text: string | undefined): void => {
-    if (text === undefined || printed.has(key)) return;
+  const print = (key: string, text: string): void => {
+    if (printed.has(key)) return;
     printed.add(key);
     lines.clear();
-    stream.write(`${labelledLines(label, text).join("\n")}\n`);
+    stream.write(`${noticeLines(text, Math.min(roomOf(stream), COLUMNS_MAX)).join("\n")}\n`);
   };
   return {
     show(progress) {
-      const { size, advice, found, seconds } = progress;
-      // A short search logs nothing without a terminal.
-      if (stream.isTTY === true || seconds >= PLAIN_SECONDS)
-        for (const text of restartTexts(progress)) print(text, "Restart", text);
-      if (found === undefined)
-        for (const [label, text] of Object.entries({ Size: size, Next: advice }))
-          print(label === "Next" ? `Next ${text}` : label, label, text);
+      const { advice, growing, countsSets, found } = progress;
+      if (found === undefined && advice !== undefined) print(advice, advice);
+      // For sets of states, the text is about the method. The report has it if it still applies at the end.
+      if (found === undefined && growing !== "" && !countsSets) print("growing", `${capital(growing)}.`);
       lines.show(progress);
     },
     clear: () => lines.clear(),
@@ -80,11 +75,16 @@ function withLastingLines(stream: ProgressStream, lines: ProgressLine): Progress
 }
 
 /** An indented line is a command, which must stay whole. */
-function labelledLines(label: string, text: string): string[] {
+function noticeLines(text: string, width: number): string[] {
   return text.split("\n").flatMap((line, index) => {
-    const start = (index === 0 ? label : "").padEnd(10);
-    return line.startsWith(" ") ? start + line : hang(start, line, COLUMNS_MAX);
+    const start = (index === 0 ? "Notice" : "").padEnd(8);
+    return line.startsWith(" ") ? start + line : hang(start, line, width);
   });
+}
+
+/** Leaves the last column empty, because a full line makes some terminals wrap. */
+function roomOf({ columns }: ProgressStream): number {
+  return (columns || COLUMNS_MAX) - 1;
 }
 
 /** Adds lasting lines on a failure. After an interrupt, they come at once, because a second one ends the process. */
@@ -113,7 +113,7 @@ function withFailures(stream: ProgressStream, lines: ProgressLine, name: string 
   };
 }
 
-function movingLines(
+function movingLine(
   stream: ProgressStream,
   { estimate, name, now }: Required<ProgressOptions>,
 ): ProgressLine {
@@ -131,22 +131,19 @@ function movingLines(
       loading = true;
       if (draw === null || now() - shownAt < INTERVAL_MS) return;
       shownAt = now();
-      const columns = Math.min(stream.columns || COLUMNS_MAX, COLUMNS_MAX);
-      const title = name ?? progress.row;
-      const lines = [...(title === undefined ? [] : [title]), progressText(progress, speed.generated)];
-      const left = estimate ? leftText(progress, speed.expanded) : null;
-      lines.push(...earlierInWords(progress));
-      if (progress.found?.stage === "continuing") lines.push(stageText(progress.found));
-      if (progress.walks !== undefined) lines.push(...gapsOf(progress));
-      else if (left !== null) lines.push(left);
-      else if (progress.growing !== "") lines.push(...hang("", capital(progress.growing), columns - 1));
-      // Leave the last column empty, because a full line makes some terminals wrap.
-      draw(lines.map((line) => line.slice(0, columns - 1)).join("\n"));
+      draw(fitted(name ?? progress.row, progressText(progress, estimate ? speed : 0), roomOf(stream)));
     },
     clear() {
       draw?.clear();
     },
   };
+}
+
+/** Joins the name of a search and its progress. If the line is too long, the name is shortened first. */
+function fitted(name: string | undefined, text: string, room: number): string {
+  const start =
+    name === undefined ? "" : `${truncated(name, Math.max(NAME_LENGTH_MIN, room - text.length - 2))}: `;
+  return truncated(start + text, room);
 }
 
 /** Loads log-update lazily, because most checks end before there is any progress to show. */
@@ -166,124 +163,67 @@ async function terminalLines(stream: ProgressStream): Promise<{ (text: string): 
 
 function plainLines(stream: ProgressStream, { estimate, name }: Required<ProgressOptions>): ProgressLine {
   const speedAt = speedometer();
-  let lastGrowing = "";
   let due = name === null ? PLAIN_SECONDS : NAMED_SECONDS;
   return {
     show(progress) {
       const speed = speedAt(progress);
       if (progress.seconds < due) return;
-      const title = name ?? progress.row;
-      const start = title === undefined ? "" : `${title}: `;
       due = (Math.floor(progress.seconds / PLAIN_SECONDS) + 1) * PLAIN_SECONDS;
-      const left = estimate ? leftText(progress, speed.expanded) : null;
-      stream.write(`${start}${progressText(progress, speed.generated)}${left === null ? "" : `  ${left}`}\n`);
-      for (const text of earlierInWords(progress)) stream.write(`${start}${text}\n`);
-      if (gapsOf(progress).length > 0) stream.write(`${start}${gapsOf(progress).join("; ")}\n`);
-      const { growing } = progress;
-      if (left === null && growing !== "" && growing !== lastGrowing) stream.write(`${capital(growing)}\n`);
-      lastGrowing = growing;
+      stream.write(
+        `${fitted(name ?? progress.row, progressText(progress, estimate ? speed : 0), Infinity)}\n`,
+      );
     },
     clear() {},
   };
 }
 
-/** Returns what the walks have not covered. That no longer matters after a failure. */
-function gapsOf({ walks, found }: Progress): string[] {
-  return walks === undefined || found !== undefined ? [] : gapsInWords(walks);
-}
-
-/** Returns a function that takes each progress update, and returns the recent speeds in states per second. */
-function speedometer(): (progress: Progress) => Record<"generated" | "expanded", number> {
-  const samples = [{ seconds: 0, generated: 0, expanded: 0 }];
-  return ({ seconds, generated, distinct, queued }) => {
-    const sample = { seconds, generated, expanded: distinct - queued };
-    // The counts fall when the search restarts.
-    if (generated < samples.at(-1)!.generated) samples.length = 0;
-    samples.push(sample);
+/** Returns a function that takes each progress update, and returns how many states a second were expanded lately. */
+function speedometer(): (progress: Progress) => number {
+  const samples = [{ seconds: 0, expanded: 0, row: undefined as string | undefined }];
+  return ({ seconds, distinct, queued, row }) => {
+    const [last, expanded] = [samples.at(-1)!, distinct - queued];
+    // The counts begin anew in another row, and when the search restarts.
+    if (row !== last.row || expanded < last.expanded) samples.length = 0;
+    samples.push({ seconds, expanded, row });
     while (samples.length > 2 && samples[1].seconds <= seconds - SPEED_SECONDS) samples.shift();
     const elapsed = seconds - samples[0].seconds;
-    const speed = (count: keyof typeof sample): number =>
-      elapsed <= 0 ? 0 : (sample[count] - samples[0][count]) / elapsed;
-    return { generated: speed("generated"), expanded: speed("expanded") };
+    return elapsed <= 0 ? 0 : (expanded - samples[0].expanded) / elapsed;
   };
 }
 
-export function progressText(progress: Progress, perSecond: number): string {
-  const { depth, generated, distinct, queued, seconds, memoryBytes, isDeciding, found } = progress;
-  // The audit of a driver has its own line.
-  if (found !== undefined && found.stage !== "continuing" && progress.audited === undefined)
-    return `${stageText(found)}  ${bytes(memoryBytes)}  ${clock(seconds)}`;
-  if (progress.walks !== undefined) {
-    const { walks, steps, lastNew, finder } = progress.walks;
-    const counts = `${short(walks + (finder?.walks ?? 0))} walks  ${short(steps + (finder?.steps ?? 0))} steps  ${short(perSecond)}/s`;
-    const novelty =
-      finder === undefined
-        ? `last new value at ${clock(lastNew?.seconds ?? 0)}`
-        : `${short(finder.states)} states with few delays`;
-    const doing = progress.shrinking === undefined ? novelty : `shrinking ${progress.shrinking}`;
-    return `${counts}  ${doing}  ${bytes(memoryBytes)}  ${clock(seconds)}`;
-  }
-  if (progress.audited !== undefined) {
-    const { done, count } = progress.audited;
-    return `auditing the driver: ${short(done)} of ${short(count)} node states  ${bytes(memoryBytes)}  ${clock(seconds)}`;
-  }
-  if (progress.countsCases) {
-    const cases = `${short(distinct - queued)} cases done  ${short(queued)} waiting`;
-    return `search by paths  ${cases}  ${bytes(memoryBytes)}  ${clock(seconds)}`;
-  }
-  if (progress.isRestoring) return `restoring the checkpoint  ${bytes(memoryBytes)}  ${clock(seconds)}`;
-  const stored = `${short(distinct)} ${progress.countsSets ? "stored" : "distinct"}`;
-  // A search that generates nothing says what it does instead.
-  const task = isDeciding === true ? "checking liveness" : perSecond === 0 ? progress.task : undefined;
-  const middle =
-    task === undefined
-      ? [`${short(generated)} generated`, stored, `${short(queued)} queued`, `${short(perSecond)}/s`]
-      : [stored, task];
-  const level = progress.countsSets ? "sets of states" : `depth ${depth}`;
-  return [level, ...middle, bytes(memoryBytes), clock(seconds)].join("  ");
+/** Returns a text such as `346k states (1:05), about 0:40 left`. With a speed of 0, it has no estimate. */
+export function progressText(progress: Progress, expandedPerSecond: number): string {
+  const left = secondsLeft(progress, expandedPerSecond);
+  const estimate = left < LEFT_SECONDS_MIN ? "" : `, about ${clock(left)} left`;
+  return `${workText(progress)} (${clock(progress.seconds)})${estimate}`;
 }
 
-/** Returns `about 0:40 left (0:25 to 1:10), 1.20M states, if levels keep shrinking`; null without an estimate. */
-export function leftText(progress: Progress, expandedPerSecond: number): string | null {
-  const left = leftOf(progress);
-  if (left === null || expandedPerSecond <= 0) return null;
-  const seconds = (states: number): number => states / expandedPerSecond;
-  if (seconds(left.about) < LEFT_SECONDS_MIN) return null;
-  const range = `${clock(seconds(left.low))} to ${clock(seconds(left.high))}`;
-  return `about ${clock(seconds(left.about))} left (${range}), ${short(left.about)} states, if levels keep shrinking`;
+function workText(progress: Progress): string {
+  const { found, audited, shrinking } = progress;
+  if (audited !== undefined)
+    return `auditing the driver: ${short(audited.done)} of ${short(audited.count)} node states`;
+  if (found?.stage === "continuing") return `${countText(progress)}; ${stageText(found)}`;
+  if (found !== undefined) return stageText(found);
+  if (progress.isRestoring) return "restoring the checkpoint";
+  if (shrinking !== undefined) return `${countText(progress)}, shrinking ${shrinking}`;
+  return `${countText(progress)}${progress.isDeciding ? ", checking liveness" : ""}`;
 }
 
-/** Returns the estimate, minus the states of the current level that are already expanded. */
-function leftOf({ depth, levels, distinct, queued }: Progress): StatesLeft | null {
-  if (levels.length !== depth + 1) return null;
-  const left = statesLeft(levels);
-  if (left === null) return null;
+function countText({ walks, distinct, queued, countsSets, countsCases }: Progress): string {
+  if (walks !== undefined) return `${short(walks.walks + (walks.finder?.walks ?? 0))} walks`;
+  if (countsCases) return `${short(distinct - queued)} cases`;
+  return `${short(distinct)} ${countsSets ? "sets of states" : "states"}`;
+}
+
+/** Returns 0 without an estimate. The states of the current level that are already expanded do not count. */
+function secondsLeft(
+  { depth, levels, distinct, queued, found }: Progress,
+  expandedPerSecond: number,
+): number {
+  const isSearching = expandedPerSecond > 0 && (found === undefined || found.stage === "continuing");
+  const left = isSearching && levels.length === depth + 1 ? statesLeft(levels) : null;
+  if (left === null) return 0;
   const before = levels.reduce((sum, width) => sum + width, 0) - levels[depth];
   const done = Math.min(Math.max(distinct - queued - before, 0), levels[depth]);
-  return { low: left.low - done, about: left.about - done, high: left.high - done };
-}
-
-function noticedIn({ earlier = [] }: Progress): EarlierAttempt[] {
-  return earlier.filter(({ seconds }, at) => seconds - (earlier[at - 1]?.seconds ?? 0) >= NOTICED_SECONDS);
-}
-
-/** Words the attempts that a running search has given up. */
-function restartTexts(progress: Progress): string[] {
-  return noticedIn(progress).map((attempt) => {
-    const after = attempt.count === 0 ? "" : ` after ${countText(attempt)}`;
-    const because = attempt.because.replace(/\.$/, "");
-    return `At ${clock(attempt.seconds)}, an attempt ended${after}: ${because}. The search starts again.`;
-  });
-}
-
-/** Returns a line with the highest count of each unit; none if no attempt was noticed. */
-function earlierInWords(progress: Progress): string[] {
-  const counted = noticedIn(progress).filter(({ count }) => count > 0);
-  if (counted.length === 0) return [];
-  const highest = new Map(counted.toSorted((a, b) => a.count - b.count).map((one) => [one.unit, one]));
-  return [`earlier attempts reached ${listed([...highest.values()].map(countText))}`];
-}
-
-function countText({ count, unit }: EarlierAttempt): string {
-  return `${short(count)} ${unit}${count === 1 ? "" : "s"}`;
+  return (left.about - done) / expandedPerSecond;
 }

@@ -1,8 +1,8 @@
-/** Says what makes a model large. */
+/** Says what makes a model large, or its search slow. */
 
 import { columns, grouped, plural } from "../../base/text/layout.ts";
 import type { Place } from "../../engine/step/trace.ts";
-import type { Census } from "../../search/result.ts";
+import type { Bottleneck, Census, TimeSpent } from "../../search/result.ts";
 
 /** `placeOf` returns the declaration of an action. */
 export function sizeInWords(census: Census, placeOf: (action: string) => Place | null): string {
@@ -13,11 +13,26 @@ export function sizeInWords(census: Census, placeOf: (action: string) => Place |
   if (withoutMessages !== undefined && withoutMessages < states)
     sentences.push(`${percent(1 - withoutMessages / states)} differ from another only in their messages.`);
   if (sender !== undefined) {
-    const place = placeOf(sender.action);
-    const where = place === null ? "" : ` (${place.file}:${place.line})`;
-    sentences.push(`${sender.action}${where} sends ${percent(sender.share)} of the messages in flight.`);
+    const name = placed(sender.action, placeOf(sender.action));
+    sentences.push(`${name} sends ${percent(sender.share)} of the messages in flight.`);
   }
   return sentences.join(" ");
+}
+
+export function bottleneckInWords({ seconds, action, variable }: Bottleneck): string {
+  const share = (part: TimeSpent): string => percent(part.seconds / seconds);
+  const sentences: string[] = [];
+  if (action !== undefined)
+    sentences.push(`${placed(action.name, action.location)} took ${share(action)} of the time.`);
+  if (variable !== undefined)
+    sentences.push(
+      `Actions that read ${placed(variable.name, variable.location)} took ${share(variable)} of the time. It has ${plural(variable.values, "value")}, and a new value makes them run again.`,
+    );
+  return sentences.join(" ");
+}
+
+function placed(name: string, place: Place | null): string {
+  return place === null ? name : `${name} (${place.file}:${place.line})`;
 }
 
 /** Rounds down, so that 100% means all. */

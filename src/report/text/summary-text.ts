@@ -9,7 +9,7 @@ import { type Expected, type RunInfo, usersCommand } from "../run-info.ts";
 import { adviceInWords, claimParagraphs } from "./claim-text.ts";
 import { doubtLines } from "./doubts-text.ts";
 import { labelled, type Paragraph, type ReportLabel } from "./labels.ts";
-import { sizeInWords } from "./size-text.ts";
+import { bottleneckInWords, sizeInWords } from "./size-text.ts";
 import { sizeRowLines } from "./sizes-text.ts";
 import { causeLines, type TextOptions } from "./trace-text.ts";
 
@@ -53,7 +53,8 @@ export function summaryLines(
   ];
 }
 
-function sizeOfRun({ declared }: RunInfo, { census, simulation }: SearchResult): string[] {
+function sizeOfRun({ declared }: RunInfo, { census, simulation, bottleneck }: SearchResult): string[] {
+  if (bottleneck !== undefined) return [bottleneckInWords(bottleneck)];
   if (census === undefined || simulation !== undefined) return [];
   return [
     sizeInWords(census, (action) => declared.actions.find(({ name }) => name === action)?.location ?? null),

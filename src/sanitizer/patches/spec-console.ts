@@ -14,6 +14,17 @@ export function mute(on: boolean): void {
   isMuted.value = on;
 }
 
+/** Calls `work`, which only tries the spec's functions out, and discards what these functions print. */
+export function muted<T>(work: () => T): T {
+  const before = isMuted.value;
+  mute(true);
+  try {
+    return work();
+  } finally {
+    mute(before);
+  }
+}
+
 /** Sends the output of a spec to standard error, so that it cannot get between the lines of a report. */
 export function replaceConsole(): void {
   globalThis.console = new Proxy(new Console(process.stderr), {

@@ -16,6 +16,3 @@ export const BFS = controlRange(0, {
   /** Changes when a worker that waits for a queue should look again. */
   signals: 6,
 });
-
-/** The value of `growthWanted` that also asks for the census. */
-export const WITH_CENSUS = 2;

@@ -8,7 +8,6 @@ import { CLAIM_MAX } from "../../engine/state-space.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, STATS, workerCountOf } from "../../engine/store/memory.ts";
 import { noInitialState } from "../../spec/model/wording.ts";
-import { censusOf } from "../census/census.ts";
 import { CHECKPOINT } from "../checkpoint/control.ts";
 import type { WorkerContext, WorkerSetup } from "../context.ts";
 import { growingVariables } from "../finish.ts";
@@ -20,7 +19,7 @@ import { judgeGuideEnd } from "../stuck/guide-end.ts";
 import { afterWholeSearch } from "../stuck/phases.ts";
 import { insertGrowing, SLOTS_FIRST } from "../table-growth.ts";
 import { BreadthFirstPass } from "./breadth-first.ts";
-import { BFS, WITH_CENSUS } from "./control.ts";
+import { BFS } from "./control.ts";
 import { initialStates, refuseAllOutside } from "./initial-states.ts";
 import { takeRange } from "./levels.ts";
 import { Roles } from "./roles.ts";
@@ -213,8 +212,6 @@ function reportGrowth(context: WorkerContext, depth: number): void {
   if (control[BFS.growthWanted] === 0) return;
   // If the levels shrink, the search will probably end, so report no growing variables.
   if (levels[2 * depth + 1] < levels[2 * depth - 1]) return context.reporter.growing("");
-  const census = control[BFS.growthWanted] === WITH_CENSUS ? censusOf(context) : null;
-  if (census !== null) context.reporter.census?.(census);
   control[BFS.growthWanted] = 0;
   context.reporter.growing(growingVariables(context, false));
 }

@@ -2,8 +2,8 @@
  * Finds variables that keep growing, to say whether a search that hit a limit would ever have ended.
  *
  * It measures the greatest numbers and collection sizes in the states at a few depths, and reports a quantity that
- * rises at each depth without slowing down much. This is only a hint, because a bound may still apply later. The code
- * runs in one thread and only reads stored states, so it does not slow the search loop.
+ * rises at each depth without slowing down much, if a long run confirms that. The code runs in one thread and only reads
+ * stored states, so it does not slow the search loop.
  */
 import { isCollection, isList, isRecord } from "immutable";
 import type { Channel, Mailbox, StateVariable } from "../../spec/state/state-variable.ts";
@@ -17,6 +17,8 @@ export interface StoredStates {
   /** Yields all states of a depth, or about `count` of them, as part ids. The array may be reused. */
   readonly statesAt: (depth: number, count: number) => Iterable<ArrayLike<number>>;
   readonly value: (kind: number, part: number) => unknown;
+  /** Whether a run shows that no bound or budget limits this declared variable; see growing-run.ts. */
+  readonly isUnlimited: (variable: string) => boolean;
 }
 
 /** Below this depth, the variables of almost any model are still growing. */
@@ -50,11 +52,13 @@ export function growing(
   const looks = depths.map((depth) => greatestAt(states, depth, isExact));
   const steps = depths.slice(-LISTED).join(", ");
   const named: string[] = [];
-  for (const { ordinal } of states.variables) {
+  const isUnlimited = new Map<string, boolean>();
+  for (const { ordinal, name, partOf } of states.variables) {
     if (named.length === NAMED_MAX) break;
     for (const what of looks[0][ordinal].keys()) {
       const values = looks.map((greatest) => greatest[ordinal].get(what) ?? 0);
       if (!keepsGrowing(values)) continue;
+      if (!isUnlimited.getOrInsertComputed(partOf?.name ?? name, states.isUnlimited)) break;
       const last = values.slice(-LISTED).join(", ");
       named.push(`${what} (${last}${named.length === 0 ? ` after ${steps} steps` : ""})`);
       break;

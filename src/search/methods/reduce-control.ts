@@ -13,8 +13,6 @@ export const REDUCE = controlRange(7, {
   testsPassed: 4,
   testsFailed: 5,
   isTesterDismissed: 6,
-  /** 1 while the conditions of the rounds are tested, which generates no set. Only the progress reads it. */
-  isTestingRounds: 7,
   /** 1 + `PathCounts.completeSpends`, for the progress. The search by paths has no tester, so it can use that word. */
   spendCount: 4,
 });

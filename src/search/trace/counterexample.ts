@@ -308,13 +308,8 @@ function endsSo({ kind, action }: Finding, { transitions }: TraceContext, ids: I
 function describe(finding: Finding, context: TraceContext, { start, steps }: EncodedTrace): Explained {
   const states = [start, ...steps.map((step) => step.to)];
   const stepper = new Stepper(context.transitions.values.declared);
-  const { trace, values } = traceOf(
-    context,
-    stepper,
-    states,
-    steps,
-    finding.kind === "action-error" ? finding.action : null,
-  );
+  const failedAction = finding.kind === "action-error" ? finding.action : null;
+  const { trace, values } = traceOf(context, stepper, states, steps, failedAction);
   const { read, by, instance, error, failure } = withLongStacks(() =>
     why(finding, context, stepper, { start, steps }),
   );

@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import { leftText, progressLine, progressText } from "../../../src/report/progress/progress.ts";
+import { progressLine, progressText } from "../../../src/report/progress/progress.ts";
 import type { Progress } from "../../../src/search/result.ts";
 
 const progress = (changes: Partial<Progress> = {}): Progress => ({
@@ -47,70 +47,43 @@ async function ready({ line }: ReturnType<typeof stream>): Promise<void> {
   await new Promise((resolve) => setTimeout(resolve));
 }
 
-test("the progress line uses the terms of the report", () => {
-  expect(progressText(progress(), 1_200_000)).toBe(
-    "depth 12  1.23M generated  346k distinct  12.3k queued  1.20M/s  1.40 GiB  1:05",
-  );
+test.each<[Partial<Progress>, string]>([
+  [{}, "346k states (1:05)"],
+  [{ isDeciding: true }, "346k states, checking liveness (1:05)"],
+  [{ isRestoring: true }, "restoring the checkpoint (1:05)"],
+  [{ countsSets: true }, "346k sets of states (1:05)"],
+  [{ countsSets: true, countsCases: true }, "333k cases (1:05)"],
+])("the line for %o is %s", (changes, text) => {
+  expect(progressText(progress(changes), 1000)).toBe(text);
 });
 
-test("the line says when all states are known and liveness is being decided", () => {
-  expect(progressText(progress({ task: "testing the rounds" }), 0)).toMatch(
-    / distinct {2}testing the rounds /,
-  );
-  expect(progressText(progress({ task: "testing the rounds" }), 1)).not.toContain("testing");
-  expect(progressText(progress({ isDeciding: true }), 0)).toBe(
-    "depth 12  346k distinct  checking liveness  1.40 GiB  1:05",
-  );
-});
-
-test("the line has no counts while a checkpoint is being restored", () => {
-  expect(progressText(progress({ isRestoring: true }), 1)).toBe("restoring the checkpoint  1.40 GiB  1:05");
-});
-
-test("the speed is not negative after the search has restarted", () => {
-  const { line, written } = stream(false);
-  line.show(progress({ seconds: 29, generated: 900_000 }));
-  line.show(progress({ seconds: 29.5, generated: 100 }));
-  line.show(progress({ seconds: 31.5, generated: 300 }));
-  expect(written.join("")).toContain("  100/s");
-});
-
-test("growing variables are reported once each time, if no end is in sight", async () => {
-  const growing = "still growing: x (6, 7, 8)";
-  const moving = stream(true);
-  await ready(moving);
-  moving.time.now = 1000;
-  moving.line.show(progress({ growing }));
-  expect(plain(moving.written).join("")).toContain("Still growing: x (6, 7, 8)");
-  const log = stream(false);
-  for (const seconds of [30, 60, 90])
-    log.line.show(progress({ seconds, growing: seconds < 90 ? growing : "" }));
-  expect(log.written.filter((text) => text.startsWith("Still"))).toEqual(["Still growing: x (6, 7, 8)\n"]);
-  const ending = stream(false);
-  const { queued } = shrinking();
-  ending.line.show(shrinking({ seconds: 24, queued: queued + 5000, growing }));
-  ending.line.show(shrinking({ seconds: 30, growing }));
-  expect(ending.written.join("")).toContain(" left ");
-  expect(ending.written.join("")).not.toContain("growing");
-});
-
-test("the estimate gives time and states with a range, without the finished part of the level", () => {
-  expect(leftText(shrinking(), 1000)).toBe(
-    "about 0:57 left (0:32 to 1:23), 57.3k states, if levels keep shrinking",
-  );
+test("the estimate leaves out the finished part of the level", () => {
+  expect(progressText(shrinking(), 1000)).toBe("2.07M states (1:05), about 0:57 left");
 });
 
 test("there is no estimate before it is known, without progress, or just before the end", () => {
-  expect(leftText(progress({ depth: 2, levels: [1, 2, 4] }), 1000)).toBeNull();
-  expect(leftText(shrinking(), 0)).toBeNull();
-  expect(leftText(shrinking(), 1e6)).toBeNull();
+  expect(progressText(progress({ depth: 2, levels: [1, 2, 4] }), 1000)).not.toContain("left");
+  expect(progressText(shrinking({ depth: LEVELS.length }), 1000)).not.toContain("left");
+  expect(progressText(shrinking(), 0)).not.toContain("left");
+  expect(progressText(shrinking(), 1e6)).not.toContain("left");
 });
 
-test("there is no estimate while the width of the current level is unknown", () => {
-  expect(leftText(shrinking({ depth: LEVELS.length }), 1000)).toBeNull();
+test("the estimate of a row does not use the speed of the row before it", () => {
+  const { line, written } = stream(false);
+  line.show(progress({ seconds: 27, distinct: 10, queued: 0, row: "a=1" }));
+  line.show(shrinking({ seconds: 28, queued: shrinking().queued + 2000, row: "a=2" }));
+  line.show(shrinking({ seconds: 30, row: "a=2" }));
+  expect(written).toEqual(["a=2: 2.07M states (0:30), about 0:57 left\n"]);
 });
 
-test("a terminal's lines are rewritten a few times a second and cleared at the end", async () => {
+test("growing variables are reported once, and the method of a search of sets is not", () => {
+  const { line, written } = stream(false);
+  line.show(progress({ seconds: 5, countsSets: true, growing: "--reduce keeps all messages of net" }));
+  for (const seconds of [10, 20]) line.show(progress({ seconds, growing: `still growing: x (${seconds})` }));
+  expect(written).toEqual(["Notice  Still growing: x (10).\n"]);
+});
+
+test("a terminal's line is rewritten a few times a second and cleared at the end", async () => {
   const on = stream(true);
   await ready(on);
   expect(on.written).toEqual([]);
@@ -120,21 +93,10 @@ test("a terminal's lines are rewritten a few times a second and cleared at the e
   on.time.now = 1000;
   on.line.show(progress({ seconds: 2, generated: 3000 }));
   expect(on.written).toHaveLength(2);
-  expect(plain(on.written)[0]).toMatch(/^depth 12 .* 1\.00k\/s /);
-  expect(plain(on.written)[1]).toContain(" 1.50k/s ");
+  expect(plain(on.written)).toEqual(["346k states (0:01)\n", expect.stringContaining("346k states (0:02)")]);
   on.line.clear();
   on.line.clear();
   expect(plain(on.written.slice(2)).join("")).toBe("");
-});
-
-test("the second line on a terminal has the estimate", async () => {
-  const on = stream(true);
-  await ready(on);
-  on.line.show(shrinking({ seconds: 100 }));
-  expect(plain(on.written)[0]!.trimEnd().split("\n")).toEqual([
-    expect.stringMatching(/^depth 6 /),
-    expect.stringMatching(/^about .* left \(.* to .*\), 57\.3k states, if levels keep shrinking$/),
-  ]);
 });
 
 test("there is no estimate if something else will end the search", async () => {
@@ -144,20 +106,20 @@ test("there is no estimate if something else will end the search", async () => {
   expect(plain(on.written).join("")).not.toContain("left");
 });
 
-test("lines fit a terminal that is narrow or does not know its size, and 80 columns", async () => {
-  const huge = shrinking({ generated: 123e9, seconds: 1e6, memoryBytes: 999 * 2 ** 30 });
-  for (const [columns, most] of [
-    [40, 39],
-    [0, 79],
-    [200, 79],
-  ] as const) {
-    const on = stream(true, { columns });
-    await ready(on);
-    on.line.show(huge);
-    const lines = plain(on.written)[0]!.trimEnd().split("\n");
-    expect(lines).toHaveLength(2);
-    expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(most);
-  }
+test.each([
+  [200, "nodes=3, maxTerm=2, requests=1, restart=1, duplication=1: 2.07M states (1:40), about 0:02 left"],
+  [0, "nodes=3, maxTerm=2, requests=1, restart=…: 2.07M states (1:40), about 0:02 left"],
+  [51, "nodes=3, ma…: 2.07M states (1:40), about 0:02 left"],
+  [30, "nodes=3, ma…: 2.07M states (…"],
+])("a terminal with %i columns gets one line, in which the row is shortened first", async (columns, text) => {
+  const on = stream(true, { columns });
+  await ready(on);
+  const row = "nodes=3, maxTerm=2, requests=1, restart=1, duplication=1";
+  on.line.show(shrinking({ seconds: 99, queued: shrinking().queued + 25_000, row }));
+  on.line.clear();
+  on.time.now = 1000;
+  on.line.show(shrinking({ seconds: 100, row }));
+  expect(plain(on.written).at(-1)).toBe(`${text}\n`);
 });
 
 test("a run that is over before anything was drawn leaves a terminal as it was", async () => {
@@ -172,14 +134,8 @@ test("without a terminal, a plain line is printed every 30 seconds, but not at t
   const { written, line } = stream(false);
   for (let seconds = 0.25; seconds < 100; seconds += 0.25) line.show(progress({ seconds }));
   line.clear();
-  expect(written.map((text) => text.match(/\d+:\d+\n$/)![0])).toEqual(["0:30\n", "1:00\n", "1:30\n"]);
+  expect(written.map((text) => text.match(/\d+:\d+/)![0])).toEqual(["0:30", "1:00", "1:30"]);
   expect(written.join("")).not.toContain("\u001b");
-});
-
-test("a plain line ends with the estimate", () => {
-  const { written, line } = stream(false);
-  line.show(shrinking({ seconds: 300 }));
-  expect(written.join("")).toMatch(/ 5:00 {2}about .* left \(.*\), .* states, if levels keep shrinking\n$/);
 });
 
 test("without a stream, no progress is printed, however long the search takes", () => {
@@ -197,12 +153,12 @@ test("one search of several has its name on a terminal, and in a log, where it i
   const on = stream(true, { name: "check 2 of 3, specs/raft.ts" });
   await ready(on);
   on.line.show(progress({ seconds: 1 }));
-  expect(plain(on.written)[0]).toMatch(/^check 2 of 3, specs\/raft\.ts\ndepth 12 /);
+  expect(plain(on.written)[0]).toBe("check 2 of 3, specs/raft.ts: 346k states (0:01)\n");
 
   const log = stream(false, { name: "check 2 of 3, specs/raft.ts" });
   for (const seconds of [0.25, 9.75, 10, 29.75, 30, 59.75, 60]) log.line.show(progress({ seconds }));
   expect(
-    log.written.map((line) => /^check 2 of 3, specs\/raft\.ts: depth 12 .* (\S+)\n$/.exec(line)?.[1]),
+    log.written.map((line) => /^check 2 of 3, specs\/raft\.ts: 346k states \((\S+)\)\n$/.exec(line)?.[1]),
   ).toEqual(["0:10", "0:30", "1:00"]);
 });
 
@@ -221,29 +177,10 @@ test("a log names a slow stage of a failure once, with the command that repeats 
   ]);
 });
 
-test("the size and the advice are printed once, and a long command stays on one line", () => {
-  const { line, written } = stream(false);
-  const command = `npx dscheck ${"long/".repeat(20)}spec.ts --reduce`;
-  const size = "net has 900 values.";
-  line.show(progress({ seconds: 1, size }));
+test("a notice is printed once and fits the terminal, but a command stays on one line", () => {
+  const { line, written } = stream(false, { columns: 40 });
+  const command = `  npx dscheck ${"long/".repeat(20)}spec.ts --reduce`;
   for (const seconds of [2, 3])
-    line.show(progress({ seconds, size, advice: `Search by sets:\n  ${command}` }));
-  expect(written).toEqual([`Size      ${size}\n`, `Next      Search by sets:\n            ${command}\n`]);
-});
-
-test("a restart is logged once with its time and reason, and later lines keep its count", () => {
-  const { written, line } = stream(false);
-  const earlier = [
-    { count: 80, unit: "state", seconds: 0.5, because: "a Set has many values" },
-    { count: 2250, unit: "set", seconds: 12, because: "the spec has rounds" },
-  ] as const;
-  line.show(progress({ seconds: 13, earlier }));
-  expect(written).toEqual([]);
-  line.show(progress({ seconds: 30, earlier }));
-  line.show(progress({ seconds: 31, earlier }));
-  expect(written).toEqual([
-    "Restart   At 0:12, an attempt ended after 2.25k sets: the spec has rounds. The\n          search starts again.\n",
-    expect.stringContaining("depth 12"),
-    "earlier attempts reached 2.25k sets\n",
-  ]);
+    line.show(progress({ seconds, advice: `The main size may be out of reach. Run:\n${command}` }));
+  expect(written).toEqual([`Notice  The main size may be out of\n        reach. Run:\n        ${command}\n`]);
 });

@@ -93,14 +93,35 @@ describe("no growth is reported", () => {
     m.action("Other", {}, (s) => s.update(other, (n) => (n + 1) % 40));
   };
 
-  test("for a variable that stopped growing before the limit", () => {
-    expect(growing(ticking(14), 30)).not.toContain("clock");
-    expect(growing(ticking(30), 30)).toContain("clock");
+  test("for a variable that a guard stops, before or after the limit", () => {
+    expect(growing(ticking(14), 30)).toBe("");
+    expect(growing(ticking(500), 30)).toBe("");
+  });
+
+  test("for a variable with a bound or a budget, however high", () => {
+    const text = growing((m) => {
+      const [top, steps] = [m.bound("top", 100_000), m.budget("steps", 100_000)];
+      const [bounded, spending, free] = ["bounded", "spending", "free"].map((name) => m.cell(name, 0));
+      m.action("Bounded", (s) => s.within(top, s.get(bounded) + 1) && s.update(bounded, (n) => n + 1));
+      m.action("Spending", (s) => s.spend(steps).update(spending, (n) => n + 1));
+      m.action("Free", (s) => s.update(free, (n) => n + 1));
+    });
+    expect(text).toBe(`still growing: free (12, 14, 16 after 12, 14, 16 steps)${advice}`);
+  });
+
+  test("for a variable that only follows one with a bound", () => {
+    const text = growing((m) => {
+      const top = m.bound("top", 100_000);
+      const [epoch, version] = [m.cell("epoch", 0), m.cell("version", 0)];
+      m.action("Claim", (s) => s.within(top, s.get(epoch) + 1) && s.update(epoch, (n) => n + 1));
+      m.action("Follow", (s) => s.get(version) < s.get(epoch) && s.update(version, (n) => n + 1));
+    });
+    expect(text).toBe("");
   });
 
   test("where hardly anything was explored", () => {
-    expect(growing(ticking(100), 7)).toBe("");
-    expect(growing(ticking(100), 8)).not.toBe("");
+    expect(growing(ticking(Infinity), 7)).toBe("");
+    expect(growing(ticking(Infinity), 8)).not.toBe("");
   });
 
   test("for a complete search", () => {

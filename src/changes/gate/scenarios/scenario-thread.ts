@@ -10,13 +10,13 @@ import { wrongOption } from "../../../base/errors.ts";
 import { plural } from "../../../base/text/layout.ts";
 import { readText } from "../../../check/command-line/files.ts";
 import { type FileRequest, runReplay } from "../../../check/replay/run-replay.ts";
-import { muted } from "../../../check/replay/scenario-model.ts";
 import { readScenario } from "../../../check/trace-files/scenario-file.ts";
 import { supposing } from "../../../engine/evaluation/evaluate-spec.ts";
 import { runScenario, type ScenarioClaim, ScenarioError } from "../../../engine/step/scenario.ts";
 import { actionText } from "../../../engine/step/step-text.ts";
 import type { Stepper } from "../../../engine/step/stepper.ts";
 import type { ReportInput } from "../../../report/formats/report-input.ts";
+import { muted } from "../../../sanitizer/patches/spec-console.ts";
 import { membersOf, nameOfId } from "../../../spec/values/ids.ts";
 
 export interface ScenarioResult {
