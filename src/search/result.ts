@@ -150,7 +150,7 @@ export interface Bottleneck {
   /** The time of the search. */
   readonly seconds: number;
   readonly action?: TimeSpent;
-  /** An evaluation counts for the variable with the most values among those that it read. */
+  /** An evaluation counts for the variable with the most values among those that it read. `values` includes renamed ones. */
   readonly variable?: TimeSpent & { readonly values: number };
 }
 

@@ -21,7 +21,7 @@ function words(seconds: number, distinct: number, stopped: typeof INTERRUPTED | 
 test("an action or variable is named only if it took more than half of the time", () => {
   expect(words(10, 5000, null)).toBe("Vote (spec.ts:7) took 60% of the time.");
   expect(words(12, 1000, null)).toBe(
-    "Actions that read votes took 75% of the time. It has 400 values, and a new value makes them run again.",
+    "Actions that read votes took 75% of the time. It has many values, and each new one makes them run again.",
   );
   expect(words(18, 1000, null)).toBeNull();
 });

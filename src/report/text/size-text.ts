@@ -26,7 +26,7 @@ export function bottleneckInWords({ seconds, action, variable }: Bottleneck): st
     sentences.push(`${placed(action.name, action.location)} took ${share(action)} of the time.`);
   if (variable !== undefined)
     sentences.push(
-      `Actions that read ${placed(variable.name, variable.location)} took ${share(variable)} of the time. It has ${plural(variable.values, "value")}, and a new value makes them run again.`,
+      `Actions that read ${placed(variable.name, variable.location)} took ${share(variable)} of the time. It has many values, and each new one makes them run again.`,
     );
   return sentences.join(" ");
 }

@@ -18,6 +18,8 @@ const READS_LENGTH_MAX = 180;
 const VALUE_LENGTH_MAX = 70;
 /** The compact form gives the values of this many idle actions, and only names the others. */
 const EXPLAINED_MAX = 2;
+/** With more steps that lack fairness, the compact form names only one for each action. */
+const UNFAIR_MAX = 3;
 
 /** Explains a lasso, or the state in which the fair runs of a simulation began. */
 export function stallLines(violation: Violation, lastState: () => string[], style: Style): string[] {
@@ -72,7 +74,7 @@ function goalSentences({ property, instance, reads }: Violation, compact: boolea
 /** The cause names the actions whose fairness would repair the property. */
 function unfairSentences({ unfairSteps = [], missingFairness = [] }: Violation, compact: boolean): string[] {
   const steps = unfairSteps.filter((text) => !missingFairness.includes(actionOf(text)));
-  const names = compact ? groups(steps, actionOf).map(withOthers) : steps;
+  const names = compact && steps.length > UNFAIR_MAX ? groups(steps, actionOf).map(withOthers) : steps;
   const also = steps.length < unfairSteps.length ? "Also enabled" : "Enabled";
   return names.length === 0 ? [] : [`${also}, but not fair: ${names.join(", ")}.`];
 }

@@ -21,7 +21,7 @@ import { ofOtherBuild } from "../../support/other-build.ts";
 /** Each step waits for 5 ms. So this many take more than one run on any machine, and the default more than three. */
 const LIMIT = 400;
 
-/** A search with more states than this is deep enough to report a growing variable. */
+/** A search with more states than this is deep enough to see that count grows. It has a limit, so no report may name it. */
 const FEW_STATES = 20;
 
 const FIRST_BUDGET_SECONDS = 1.5;
@@ -139,7 +139,6 @@ describe("a check that reaches its time limit", { timeout: 300_000 }, () => {
     expect(begun.totals).toMatchObject({ good: 0, failed: 0, unfinished: 1 });
     expect(begun.check.differences).toEqual([
       `unfinished: the time limit (maxSeconds ${begun.budgetSeconds}) was reached; the next run resumes the search`,
-      expect.stringContaining("still growing: count"),
       expect.stringContaining("to make this check smaller, lower its bounds"),
       expect.stringContaining("to find the largest size that holds"),
     ]);
