@@ -68,7 +68,7 @@ function nameOf(same: readonly IdleStep[]): string {
 
 function goalSentences({ property, instance, reads }: Violation, compact: boolean): string[] {
   const values = valuesText(reads, compact ? READS_LENGTH_MAX / 2 : Number.POSITIVE_INFINITY);
-  return reads.length === 0 ? [] : [`At the end, ${property}${instance} read ${values}.`];
+  return reads.length === 0 ? [] : [`In the last state, ${property}${instance} read ${values}.`];
 }
 
 /** The cause names the actions whose fairness would repair the property. */

@@ -29,7 +29,7 @@ async function failureWith(more: string): Promise<Violation> {
 const DONE = `m.fair("weak", ["Collect", "Retry"]); m.eventually("Done", (s) => s.get(done));`;
 const FINAL = `m.final("Collected", (s) => s.get(version) === 1);`;
 const RETRY = "Retry runs, but changes nothing. It read version=1 (step 1).";
-const GOAL = "At the end, Done read done=false (initial).";
+const GOAL = "In the last state, Done read done=false (initial).";
 
 function lines(violation: Violation, compact = true): string[] {
   return stallLines(violation, () => ["STATE"], { ...PLAIN, compact });

@@ -28,7 +28,7 @@ A shortest path to a loop that violates the property, without faults. Steps show
          at[p2]  in -&gt; idle
      --  back to the state after step 1
 
-At the end, Served(p1) read at[p1]=want (step 1).
+In the last state, Served(p1) read at[p1]=want (step 1).
 Enabled, but not fair: Want(p2), Want(p3).
 Why this behaviour is fair:
   Enter(p1)             disabled after step 3
