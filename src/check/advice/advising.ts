@@ -8,7 +8,6 @@ import type { Bundle } from "../load/bundle.ts";
 import type { Locator } from "../load/source-map.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { ignoreInWords } from "./after-stop.ts";
-import { withSizeInProgress } from "./size.ts";
 import { shortcutsOffInWords } from "./speed.ts";
 
 /** A search is large once it reaches one of these. Either count takes about five seconds for a variant of Raft. */
@@ -23,7 +22,7 @@ export function advising(
   options: CheckedOptions,
   bundling: Promise<Bundle>,
 ): SearchHooks {
-  return withAdvice(withPlacesInProgress(withSizeInProgress(hooks, bundling), bundling), options);
+  return withAdvice(withPlacesInProgress(hooks, bundling), options);
 }
 
 export function withAdvice(

@@ -9,7 +9,7 @@ import { type Advice, type Expected, type RunInfo, usersCommand } from "../run-i
 import { adviceInWords, claimParagraphs } from "./claim-text.ts";
 import { doubtLines } from "./doubts-text.ts";
 import { labelled, type Paragraph, type ReportLabel } from "./labels.ts";
-import { sizeInWords } from "./size-text.ts";
+import { bottleneckInWords, sizeInWords } from "./size-text.ts";
 import { sizeTableLines, tabledRows } from "./sizes-text.ts";
 import { causeLines, type TextOptions } from "./trace-text.ts";
 
@@ -71,7 +71,8 @@ function firstAdvice(advice: readonly Advice[], { entries, commands }: typeof AD
   return shown;
 }
 
-function sizeOfRun({ declared }: RunInfo, { census, simulation }: SearchResult): string[] {
+function sizeOfRun({ declared }: RunInfo, { census, simulation, bottleneck }: SearchResult): string[] {
+  if (bottleneck !== undefined) return [bottleneckInWords(bottleneck)];
   if (census === undefined || simulation !== undefined) return [];
   return [
     sizeInWords(census, (action) => declared.actions.find(({ name }) => name === action)?.location ?? null),

@@ -22,6 +22,7 @@ import { type ReadBy, readValues } from "../../engine/step/evaluate.ts";
 import { explanationIn } from "../../engine/step/explanation.ts";
 import { givenBefore } from "../../engine/step/given-steps.ts";
 import { stackOf, withLongStacks } from "../../engine/step/stack.ts";
+import { idleStepsAtEnd } from "../../engine/step/stall.ts";
 import { attemptedStep, boundText, callText } from "../../engine/step/step-text.ts";
 import { type Parts, readerOf, Stepper, type Successor } from "../../engine/step/stepper.ts";
 import { falseConjunctIn } from "../../engine/step/subformulas.ts";
@@ -307,13 +308,8 @@ function endsSo({ kind, action }: Finding, { transitions }: TraceContext, ids: I
 function describe(finding: Finding, context: TraceContext, { start, steps }: EncodedTrace): Explained {
   const states = [start, ...steps.map((step) => step.to)];
   const stepper = new Stepper(context.transitions.values.declared);
-  const { trace, values } = traceOf(
-    context,
-    stepper,
-    states,
-    steps,
-    finding.kind === "action-error" ? finding.action : null,
-  );
+  const failedAction = finding.kind === "action-error" ? finding.action : null;
+  const { trace, values } = traceOf(context, stepper, states, steps, failedAction);
   const { read, by, instance, error, failure } = withLongStacks(() =>
     why(finding, context, stepper, { start, steps }),
   );
@@ -341,6 +337,7 @@ function describe(finding: Finding, context: TraceContext, { start, steps }: Enc
       failure !== null &&
       "bound" in failure &&
       explanationIn(finding.check!.property!, failure.bound, readerOf(after))),
+    ...(finding.kind === "deadlock" && context.whyStuck === null && idleStepsAtEnd(stepper, values)),
     trace: withRelevance(trace, reads),
     reads,
     ...(failure !== null &&
