@@ -12,6 +12,7 @@ import type { Bound, Budget, Cell, History, PerNode, PerPair } from "../state/va
 import { AnyOf, startsOf } from "../values/any-of.ts";
 import { type Id, type IdSet, membersOf } from "../values/ids.ts";
 import { show } from "../values/show.ts";
+import type { VariantMethods } from "../variants/variant-methods.ts";
 import { type Declarations, expectDeclaring } from "./declarations.ts";
 import { checkIds, checkName, checkOptions } from "./declared.ts";
 import type { LimitOptions, NetworkOptions, PerNodeOptions } from "./options.ts";
@@ -23,22 +24,24 @@ const BOUNDS_MAX = 31;
 const MEMBER_NAME = /^(?!(?:true|false|null|undefined|none)$)[A-Za-z]\w*$/;
 
 /** Returns the names of the members of a new id set. `members` is their number, or their names. */
-export function memberNames(model: Declarations, set: string, members: number | readonly string[]): string[] {
+export function memberNames(
+  model: VariantMethods,
+  set: string,
+  members: number | readonly string[],
+): string[] {
   checkName(set);
   const isNamed = Array.isArray(members);
   if (!isNamed && (!Number.isSafeInteger(members) || (members as number) < 0))
     throw new SpecError(
       `the size of the id set ${set} must be a positive integer or a list of names, got ${show(members)}`,
     );
-  const names: string[] = isNamed
-    ? [...members]
-    : Array.from({ length: members as number }, (_, index) => `${set[0]}${index + 1}`);
+  const names: string[] = isNamed ? [...members] : numberedNames(model, set, members as number);
   for (const name of names) {
     if (isNamed && (typeof name !== "string" || !MEMBER_NAME.test(name) || name in Object.prototype))
       throw new SpecError(
         `the id set ${set} cannot have a member named ${show(name)}; use a letter followed by letters, digits or _, and no reserved word`,
       );
-    // Two numbered sets may share names, as the sets "node" and "number" do.
+    // In a former model, two numbered sets may share names.
     const other = model.building.members.get(name);
     if (other !== undefined && (isNamed || other.isNamed))
       throw new SpecError(
@@ -47,6 +50,22 @@ export function memberNames(model: Declarations, set: string, members: number | 
     model.building.members.set(name, { set, isNamed });
   }
   return names;
+}
+
+/** The last release that named numbered ids only by the first letter of their set. Its stored traces have such names. */
+const LAST_WITH_ONE_LETTER = "1.0.0";
+
+/**
+ * Returns names such as n1, n2. If an earlier set has taken that prefix, the prefix grows: "bookie" after "broker" gets
+ * bo1, bo2. The earlier set keeps its names, because a spec may use them, and a variant may add a set to that spec.
+ */
+function numberedNames(model: VariantMethods, set: string, size: number): string[] {
+  const isTaken = (prefix: string): boolean => model.building.members.get(`${prefix}1`)?.isNamed === false;
+  const letters = set.slice(1).match(/[a-z]/gi) ?? [];
+  let prefix = set[0];
+  while (isTaken(prefix) && !model.isModelOf(LAST_WITH_ONE_LETTER))
+    prefix += letters[prefix.length - 1] ?? "_";
+  return Array.from({ length: size }, (_, index) => `${prefix}${index + 1}`);
 }
 
 export function addIds<S extends IdSet>(model: Declarations, set: S): S {

@@ -1,6 +1,7 @@
 /** Ids whose names the spec chooses. */
 import { expect, test } from "vitest";
 import type { Model } from "../../../src/spec/model/model.ts";
+import { membersOf, nameOfId } from "../../../src/spec/values/ids.ts";
 import { modelOf } from "../../support/engine.ts";
 
 test("ordered ids are in the order of their names, and are found by name", () => {
@@ -30,4 +31,14 @@ test.each<[string, (m: Model) => unknown]>([
   ["members of a scalarset are interchangeable", (m) => m.scalarset("role", ["a", "b"]).named("a" as never)],
 ])("refused: %s", (message, declare) => {
   expect(() => modelOf(declare)).toThrow(message);
+});
+
+test.each([
+  ["broker bookie book", "b1 bo1 boo1"],
+  ["node number client", "n1 nu1 c1"],
+  ["nodes n", "n1 n_1"],
+  ["ab a2 a-c", "a1 a_1 ac1"],
+])("the numbered sets %s have the first members %s", (sets, members) => {
+  const { idSets } = modelOf((m) => sets.split(" ").map((name) => m.scalarset(name, 2)));
+  expect(idSets.map((set) => nameOfId(membersOf(set)[0])).join(" ")).toBe(members);
 });
