@@ -28,7 +28,7 @@ export async function parameterBlocks(isListed) {
         code(name),
         defaultOf(one),
         valuesOf(one),
-        prose(one.meaning),
+        prose(one.meaning ?? ""),
       ]);
       return [
         `## ${file.slice("specs/".length)}`,

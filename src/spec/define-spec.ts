@@ -29,7 +29,7 @@ import { expectOnlyLimits, plainIntegers } from "./unlimited/parameters.ts";
 import { isRelease, MODEL_OF, MODEL_OF_PARAMETER } from "./variants/former-models.ts";
 
 /** The parameter definition for a standard fault (faults/index.ts) whose budget the spec does not declare itself. */
-const STANDARD_FAULT = faultBudget({ default: 0, meaning: "" });
+const STANDARD_FAULT = faultBudget({ default: 0 });
 
 export interface Assumption<P extends Parameters> {
   /** Returns whether the parameter values are valid together. */

@@ -1,5 +1,5 @@
 /**
- * Parameters of a spec: each has a default, a meaning in one line, and a range. Every parameter is a
+ * Parameters of a spec: each has a default and a range, and may have a meaning. Every parameter is a
  * flag of the command (`--set maxTerm=3`; `--nodes` and `--faults` are short for some of them).
  */
 
@@ -10,7 +10,7 @@ import { ANY, asAmount, asLimit, type FaultAmount, isAny } from "./faults/amount
 interface Common<T> {
   readonly default: T;
   /** One line, shown by `dscheck describe`. */
-  readonly meaning: string;
+  readonly meaning?: string;
 }
 
 /** The result of `integer` and `faultBudget`. */
@@ -100,20 +100,20 @@ export function writtenRange({ min, max, fault }: IntegerParameter): { hasMin: b
 }
 
 /** Declares a parameter that is true or false. */
-export function flag(options: { readonly default: boolean; readonly meaning: string }): FlagParameter {
+export function flag(options: Common<boolean>): FlagParameter {
   return { type: "flag", ...options };
 }
 
 /** Declares a parameter that takes one of the listed strings. */
 export function choice<const T extends string>(
   choices: readonly T[],
-  options: { readonly default: NoInfer<T>; readonly meaning: string },
+  options: Common<NoInfer<T>>,
 ): ChoiceParameter<T> {
   return { type: "choice", choices, ...options };
 }
 
 /** Declares a parameter that takes any text, such as a command. */
-export function text(options: { readonly default: string; readonly meaning: string }): TextParameter {
+export function text(options: Common<string>): TextParameter {
   return { type: "text", ...options };
 }
 

@@ -172,5 +172,5 @@ function parameterRow(parameter: Description["parameters"][number]): string[] {
   const fallback = value === parameter.default ? "" : `; default ${parameter.default}`;
   if (type === "text") return [`${name}=${JSON.stringify(value)}`, meaning];
   if (type === "constant") return [`${name}=${value}`, meaning + fallback];
-  return [`${name}=${value}`, `${unbroken(meaning)} (${range}${fallback})`];
+  return [`${name}=${value}`, `${unbroken(meaning)} (${range}${fallback})`.trimStart()];
 }

@@ -6,7 +6,7 @@ import { type ParameterValue, text } from "../parameters.ts";
 
 export const SHORTCUTS_OFF = "shortcuts-off";
 
-export const SHORTCUTS_OFF_PARAMETER = text({ default: "", meaning: "" });
+export const SHORTCUTS_OFF_PARAMETER = text({ default: "" });
 
 type Values = Readonly<Record<string, ParameterValue>>;
 

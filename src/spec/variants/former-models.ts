@@ -6,7 +6,7 @@ import { type ParameterValue, text } from "../parameters.ts";
 
 export const MODEL_OF = "model-of";
 
-export const MODEL_OF_PARAMETER = text({ default: "", meaning: "" });
+export const MODEL_OF_PARAMETER = text({ default: "" });
 
 type Values = Readonly<Record<string, ParameterValue>>;
 
