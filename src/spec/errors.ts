@@ -11,6 +11,15 @@ export class SpecError extends Error {
   override readonly name: string = "SpecError";
 }
 
+/** A mistake in the declaration at `place` that only the finished model shows. The stack then has no line of the spec. */
+export class DeclarationError extends SpecError {
+  readonly place: SourceLocation | null;
+  constructor(place: SourceLocation | null, message: string) {
+    super(message);
+    this.place = place;
+  }
+}
+
 /** The spec uses a feature that dscheck does not support. This always ends the run without a verdict. */
 export class UnsupportedError extends SpecError {
   override readonly name = "UnsupportedError";

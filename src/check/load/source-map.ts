@@ -8,7 +8,7 @@ import type { DeclaredModel } from "../../report/run-info.ts";
 import { beforeEdits, type Shifts } from "../../sanitizer/lint/edits.ts";
 import { readPrinted } from "../../sanitizer/printed.ts";
 import { withoutReloads } from "../../spec/call-site.ts";
-import { RuleError } from "../../spec/errors.ts";
+import { DeclarationError, RuleError } from "../../spec/errors.ts";
 import type { SourceLocation } from "../../spec/model/definitions.ts";
 import type { Subformula } from "../../spec/model/front-end.ts";
 
@@ -42,7 +42,8 @@ export function locator(file: string): Locator {
     return { file: fileURLToPath(source), line: entry.originalLine + 1, column: entry.originalColumn + 1 };
   };
   const locateError = (thrown: unknown): SourceLocation | null => {
-    if (thrown instanceof RuleError && thrown.place?.file === file) return locate(thrown.place);
+    const place = thrown instanceof RuleError || thrown instanceof DeclarationError ? thrown.place : null;
+    if (place?.file === file) return locate(place);
     const stack = thrown instanceof Error && typeof thrown.stack === "string" ? thrown.stack : "";
     const [match] = withoutReloads(stack).matchAll(places);
     return match === undefined ? null : locate({ file, line: Number(match[1]), column: Number(match[2]) });

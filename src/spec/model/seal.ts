@@ -2,7 +2,7 @@
 
 import { isRecord } from "immutable";
 import { didYouMean } from "../did-you-mean.ts";
-import { SpecError } from "../errors.ts";
+import { DeclarationError, SpecError } from "../errors.ts";
 import { declareFaults, isLeftOut } from "../faults/add-faults.ts";
 import { kindOf } from "../faults/kinds.ts";
 import { doubtsOfRestarts } from "../faults/own-faults.ts";
@@ -46,7 +46,8 @@ export function seal(model: Declarations): void {
   for (const property of model.properties)
     for (const name of [...property.except, ...(property.only ?? [])])
       if (!building.names.actions.has(name) && !isLeftOut(model, name))
-        throw new SpecError(
+        throw new DeclarationError(
+          property.location,
           `${property.name}: the option "${property.only === null ? "except" : "only"}" names the action ${name}, which does not exist`,
         );
   for (const [at, property] of model.properties.entries())
@@ -110,20 +111,28 @@ function checkFairness(model: Declarations): void {
   const names = model.actions.map(({ name }) => name);
   const actionNamed = new Map(model.actions.map((action) => [action.name, action]));
   const fair = new Set<string>();
-  for (const name of model.fairness.flatMap(({ actions }) => actions)) {
+  const named = model.fairness.flatMap(({ actions, location }) =>
+    actions.map((name) => ({ name, location })),
+  );
+  for (const { name, location } of named) {
     const action = actionNamed.get(name);
     if (action === undefined)
-      throw new SpecError(
+      throw new DeclarationError(
+        location,
         `m.fair() names the action ${name}, which does not exist${didYouMean(name, names)}`,
       );
     if (action.fault !== null)
-      throw new SpecError(`m.fair() names the fault ${name}, but faults cannot be fair; remove it`);
-    if (fair.has(name)) throw new SpecError(`m.fair() names the action ${name} twice`);
+      throw new DeclarationError(
+        location,
+        `m.fair() names the fault ${name}, but faults cannot be fair; remove it`,
+      );
+    if (fair.has(name)) throw new DeclarationError(location, `m.fair() names the action ${name} twice`);
     fair.add(name);
   }
   const temporal = model.properties.find(({ kind }) => isTemporal(kind) && kind !== "temporal");
   if (temporal !== undefined && fair.size === 0)
-    throw new SpecError(
+    throw new DeclarationError(
+      temporal.location,
       `${temporal.name} is a liveness property, but no action is fair, so a behaviour may stop in any state; declare fair actions with m.fair()`,
     );
 }

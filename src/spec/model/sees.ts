@@ -5,7 +5,7 @@
  * to the property's parameters with `withStep`. Without them, the property takes the step for one of another action.
  */
 import { didYouMean, isProbe } from "../did-you-mean.ts";
-import { RuleError, SpecError } from "../errors.ts";
+import { DeclarationError, RuleError, SpecError } from "../errors.ts";
 import { isLeftOut } from "../faults/add-faults.ts";
 import { isOptional } from "../source-facts.ts";
 import { show } from "../values/show.ts";
@@ -81,7 +81,7 @@ export function applySees(model: Declarations): void {
     for (const [name, wanted] of Object.entries(sees)) {
       const action = seenAction(model, property, name);
       if (action === null) continue;
-      checkArguments(property.name, action, wanted);
+      checkArguments(property, action, wanted);
       const seenArguments = [...new Set([...(action.seenArguments ?? []), ...wanted])];
       model.actions[action.ordinal] = { ...action, seenArguments };
       stutteringRules.set(name, ruleFor(property, action));
@@ -102,23 +102,29 @@ function seenAction(
   const names = model.actions.map((action) => action.name);
   if (!names.includes(name)) {
     if (isLeftOut(model, name)) return null;
-    throw new SpecError(`${start}, which does not exist${didYouMean(name, names)}`);
+    throw new DeclarationError(property.location, `${start}, which does not exist${didYouMean(name, names)}`);
   }
   if (property.except.includes(name))
-    throw new SpecError(
+    throw new DeclarationError(
+      property.location,
       `${start}, but "only", "except" or "exceptFaults" exempts its steps; change one option`,
     );
   return model.actions[names.indexOf(name)];
 }
 
-function checkArguments(property: string, action: ActionDefinition, wanted: readonly string[]): void {
+function checkArguments(
+  property: PropertyDefinition,
+  action: ActionDefinition,
+  wanted: readonly string[],
+): void {
   // Messages have no declared fields, so `argumentsIn` refuses a missing field when the property reads it.
   if (action.receive !== null) return;
   const known = [...action.bindings, ...action.computed].map(({ name }) => name);
   const unknown = wanted.find((name) => !known.includes(name));
   if (unknown !== undefined)
-    throw new SpecError(
-      `${property}: the option "sees" names the parameter ${unknown}, which ${action.name} does not have${didYouMean(unknown, known)}`,
+    throw new DeclarationError(
+      property.location,
+      `${property.name}: the option "sees" names the parameter ${unknown}, which ${action.name} does not have${didYouMean(unknown, known)}`,
     );
 }
 
