@@ -58,7 +58,7 @@ inputs:
 outputs:
   verdict:
     description: >-
-      "as-expected", "not-run", "weaker", or the verdict of the first check that failed. That verdict is "holds" if the check failed
+      "as-expected", "not-run", "weaker", or the verdict of the first check that failed. That verdict is "unexpected" if the check failed
       because of its counts or its coverage. An unfinished check or an interrupt gives "stopped", if no other check failed. No output is set
       if dscheck refuses the configuration.
     value: ${{ steps.check.outputs.verdict }}

@@ -106,13 +106,11 @@ async function compare(model, tools) {
   if (model.depth !== undefined && isCut && theirs.cpuSeconds < CUT_SECONDS_MIN)
     return compare({ ...model, depth: model.depth + 1 }, tools);
   const ours = await measuredRun([...env, ...commandFor(model, "3600")], where);
-  const { states, stopped, warnings = [] } = JSON.parse(ours.output);
+  const { states, stopped, notes = [] } = JSON.parse(ours.output);
   const { generated, distinct } = states ?? {};
   const [, theirGenerated, theirDistinct] =
     /^(\d+) states generated, (\d+) distinct/m.exec(theirs.output) ?? [];
-  const isReduced = warnings.some((/** @type {{ name: string }} */ { name }) =>
-    /^(SYMMETRY|VIEW)$/.test(name),
-  );
+  const isReduced = notes.some((/** @type {{ name: string }} */ { name }) => /^(SYMMETRY|VIEW)$/.test(name));
   // At a cut, TLC has also stored the first state of the next level, unless a constraint excludes that state.
   const isSame =
     model.depth === undefined

@@ -31,7 +31,14 @@ const RESULTS = [
  */
 export async function differencesOf(words, { released, present }, signal) {
   // The audit and the type check take much of the time, and `dscheck suite` and `npm run types` have them.
-  const quick = [...words, "--types", "off", ...(words.includes("--audit") ? [] : ["--no-audit"])];
+  // A doubt that fails the check would replace the verdict of its search.
+  const quick = [
+    ...words,
+    "--types",
+    "off",
+    "--no-strict",
+    ...(words.includes("--audit") ? [] : ["--no-audit"]),
+  ];
   const reports = [released, present].map((tree) => reportOf(tree, quick, signal));
   const [old, now] = /** @type {Record<string, unknown>[]} */ (await Promise.all(reports));
   return resultDifferences(old, now);

@@ -13,8 +13,8 @@ export const FORMATS = {
   spark: 2,
   /** A result in the cache of `dscheck ci`; src/changes/gate/result-cache.ts. Unfinished checks are cached as checkpoints. */
   ciCache: 1,
-  /** `schemaVersion` of JSON reports; src/report/formats/json.ts. */
-  report: 1,
+  /** `schemaVersion` of the JSON documents of all commands; src/report/formats/json.ts. */
+  report: 2,
   /** The `format` field of a scenario (default: 1); src/check/trace-files/scenario-file.ts. */
   scenario: 1,
   /** `dscheck-format` in `#meta` of an ITF trace (default: 1); src/report/formats/itf-trace.ts. */
@@ -22,6 +22,9 @@ export const FORMATS = {
   /** `protocol` in the `hello` of a driver; src/real-code/driver/protocol.ts. */
   driver: 1,
 } as const;
+
+/** The values of `schemaVersion` in the reports that this release opens. */
+export const READABLE_REPORTS: readonly unknown[] = [1, FORMATS.report];
 
 /**
  * Increment this with every correction that may change which states a search stores, how it counts them, or its verdict

@@ -107,14 +107,14 @@ const COMMANDS: Readonly<Record<Exclude<Command, "tlc">, () => Promise<RunComman
 /** Prints an error in one line, or with the details for a bug report if it is internal. Returns the exit code. */
 async function reportError(error: unknown, words: readonly string[]): Promise<number> {
   const { errorData } = await import("../check/errors/error-data.ts");
-  const { code, message, stack } = errorData(error);
+  const { code, message, place, stack } = errorData(error);
   if (stack !== null) writeInternalError(stack);
   else warn(message);
   const { wantsJson } = await import("../check/command-line/arguments.ts");
   if (wantsJson(words)) {
     const { errorReport } = await import("../report/formats/failed-run.ts");
     const { packageVersion } = await import("../base/os/version.ts");
-    const document = errorReport(packageVersion(), { code, message, action: null });
+    const document = errorReport(packageVersion(), { code, message, action: null, location: place });
     // Ignore a failure to print the JSON: the error message has already gone to standard error.
     await print(jsonText(document)).catch(() => {});
   }

@@ -3,7 +3,6 @@
  * has tested less than the spec declares. src/check/doubts/conclude.ts decides what they mean for the exit code.
  */
 
-import type { Place } from "../engine/step/trace.ts";
 import type { PropertyResult, SearchResult } from "../search/result.ts";
 import { judgementOf, lacksTemporal } from "./conclusion.ts";
 import { type Doubt, distinctDoubts, idOfDoubt } from "./doubts.ts";
@@ -15,24 +14,13 @@ const WARNING_KINDS = ["never-enabled", "vacuous", "slip", "configuration"] as c
 
 export type WarningKind = (typeof WARNING_KINDS)[number];
 
-/** A doubt of one of the kinds that the JSON field `warnings` repeats. */
-export interface Warning {
-  readonly kind: WarningKind;
-  /** The name of the action, property or variable. */
-  readonly name: string;
-  /** A sentence without its full stop. */
-  readonly message: string;
-  readonly location: Place | null;
-}
-
 export function isWarningKind(kind: string): kind is WarningKind {
   return WARNING_KINDS.some((one) => one === kind);
 }
 
-export function warningsOf({ doubts }: RunInfo): Warning[] {
-  return (doubts?.notes ?? []).flatMap(({ kind, name, message, location }) =>
-    isWarningKind(kind) ? { kind, name, message, location } : [],
-  );
+/** Returns the doubts that `--expect holds-without-warnings` forbids. */
+export function warningsOf({ doubts }: RunInfo): Doubt[] {
+  return (doubts?.notes ?? []).filter(({ kind }) => isWarningKind(kind));
 }
 
 /** Returns the doubts, likely causes before their effects, and the calls of `m.accept`. */

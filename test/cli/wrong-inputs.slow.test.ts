@@ -69,7 +69,7 @@ describe("the command line", () => {
     [
       "a report without a file",
       [TEN, "--report", "json"],
-      "--report json: expected KIND=FILE, such as json=report.json",
+      "--report json needs a file, as in json=report.json; to print JSON, give --format json",
     ],
     [
       "a report in no directory",
@@ -462,9 +462,14 @@ describe("errors as JSON", () => {
     expect(stderr).toBe("dscheck: parameter nodes: 0 is out of range; choose 1 to 4\n");
     expect(code).toBe(151);
     expect(JSON.parse(stdout)).toMatchObject({
-      schemaVersion: 1,
+      schemaVersion: 2,
       verdict: "failed",
-      error: { code: 151, message: "parameter nodes: 0 is out of range; choose 1 to 4", action: null },
+      error: {
+        code: 151,
+        message: "parameter nodes: 0 is out of range; choose 1 to 4",
+        action: null,
+        location: null,
+      },
       exitCode: 151,
     });
   });

@@ -240,14 +240,15 @@ test("Markdown's table does not say that a property holds if the search has stop
 describe.each(Object.entries(CASES))("%s", (kind, [verdict, exitCode, facts, settings]) => {
   const input = reportInput(result({ verdict, ...facts }), run(settings));
   const words = kind.replace("within", "within bounds").replaceAll("-", " ").toUpperCase();
+  const reported = kind === "in-doubt" ? kind : verdict;
   const label = kind === "counted" || kind === "in-doubt" ? kind : verdict;
 
   test("the terminal names the conclusion, and the fields for programs agree", async () => {
     const { text, json, markdown, junit, sarif, github } = await formatsOf(input);
     expect(text).toMatch(new RegExp(`Verdict +${words}(?! [A-Z]{2})`));
-    expect(JSON.parse(json)).toMatchObject({ verdict, conclusion: { kind } });
+    expect(JSON.parse(json)).toMatchObject({ verdict: reported, conclusion: { kind } });
     expect(markdown).toMatch(new RegExp(`^## raft: ${words.toLowerCase()}\n`));
-    expect(JSON.parse(sarif).runs[0].properties).toMatchObject({ verdict, conclusion: kind });
+    expect(JSON.parse(sarif).runs[0].properties).toMatchObject({ verdict: reported, conclusion: kind });
     expect(junit).toContain(`name="verdict" value="${label}"`);
     expect([label, words]).toContain(verdictLabel(input));
     const fails = exitCode !== 0 && verdict !== "stopped";
@@ -286,7 +287,7 @@ describe.each(Object.entries(CASES))("%s", (kind, [verdict, exitCode, facts, set
 
   test("the viewer opens a report that has no conclusion", () => {
     const stored = JSON.stringify({ ...input.report, conclusion: undefined, summary: undefined });
-    expect(snapshotOfReport(stored).subject.verdict).toBe(verdict);
+    expect(snapshotOfReport(stored).subject.verdict).toBe(reported);
   });
 });
 

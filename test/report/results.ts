@@ -2,6 +2,7 @@
 
 import type { CiRow } from "../../src/changes/gate/gate-text.ts";
 import type { ItfState, TraceStep, Violation } from "../../src/engine/step/trace.ts";
+import { conclusionOf } from "../../src/report/conclusion.ts";
 import { doubtFields } from "../../src/report/doubts.ts";
 import { doubtsOf } from "../../src/report/doubts-of-check.ts";
 import { checkReport } from "../../src/report/formats/json.ts";
@@ -110,7 +111,9 @@ export function run(changes: Partial<RunInfo> = {}): RunInfo {
 
 /** What reports are made of. */
 export function reportInput(found: SearchResult, info = run(), more: Partial<ReportInput> = {}): ReportInput {
-  const ending = { exitCode: 12, error: null, expected: more.expected ?? null };
+  const { isPass, kind } = conclusionOf(info, found);
+  const exitCode = isPass && kind !== "in-doubt" && more.expected?.met !== false ? 0 : 12;
+  const ending = { exitCode, error: null, expected: more.expected ?? null };
   return {
     run: info,
     result: found,

@@ -10,7 +10,7 @@ afterAll(() => scratch.remove());
 
 const LOCK = "specs/first/lock-service.ts";
 
-/** This spec has a lasso, a failing assertion, a note and a warning. */
+/** This spec has a lasso, a failing assertion and two doubts. */
 const FLAWED = scratch.write(
   "flawed.ts",
   `import { assert, defineSpec } from "dscheck";
@@ -60,7 +60,7 @@ test.each<[subject: string, words: string[], fields: string[]]>([
     ["simulation"],
   ],
   ["a flawed spec", [FLAWED, "--continue"], ["violations.1", "notes.0"]],
-  ["a pass in doubt", [FLAWED_PASS], ["notes.0", "warnings.0"]],
+  ["a pass in doubt", [FLAWED_PASS], ["notes.0", "error.location"]],
   [
     "a library",
     [

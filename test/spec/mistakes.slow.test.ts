@@ -379,7 +379,7 @@ test("several messages may be given as an array, a List or a Set; a mailbox is t
       : undefined));
     m.invariant("Asked", (s) => s.get(x) === 0 || nodes.every((i) => s.mailbox(fifo, i).size === 1));`);
   expect(report).toMatchObject({ verdict: "holds", states: { distinct: 2 } });
-  expect(report.warnings.map(({ message }: { message: string }) => message)).toEqual([
+  expect(report.notes.map(({ message }: { message: string }) => message)).toEqual([
     "Messages are sent on fifo, but no action receives them",
   ]);
 });
@@ -485,11 +485,11 @@ test("a possible typo or omission is a doubt, with its line, in every report", (
     s.spend(sends).send(net, { type: "Ask", to: i })); // wrong
   m.receive("HandleAsk", net, "Aks", (s) => s.set(x, 1));`);
   const place = ({ file, line }: { file: string; line: number }): string => `${file}:${line}`;
-  expect(report.warnings.map((one: { message: string }) => one.message)).toEqual([
+  expect(report.notes.map((one: { message: string }) => one.message)).toEqual([
     "Messages of type Ask are sent on net, but no action receives them; did you mean Aks?",
     "Action HandleAsk is never enabled: no message of type Aks is ever sent on net",
   ]);
-  expect(place(report.warnings[0].location)).toBe(line);
+  expect(place(report.notes[0].location)).toBe(line);
 });
 
 describe("mistakes that escape the type check and make a property hold", () => {

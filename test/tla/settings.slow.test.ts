@@ -32,7 +32,7 @@ test("a SYMMETRY of rotations is not applied, and cannot be trusted", async () =
   );
   const report = await reportOf(ring);
   expect(report).toMatchObject({ states: { distinct: 4 }, symmetry: [] });
-  expect(report.warnings[0].message).toMatch(
+  expect(report.notes![0].message).toMatch(
     /^SYMMETRY is not applied, because the symmetry set contains only some of the permutations/,
   );
   expect(run(ring, ["--trust-symmetry"])).toMatchObject(refused(/M.tla:6:.*only some of the permutations/));

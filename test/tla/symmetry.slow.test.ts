@@ -62,10 +62,11 @@ Safe == x # {${member}}`);
 });
 
 test("--trust-symmetry applies it, and the report names the assumption", async () => {
-  expect(await check(TAKING, { trustSymmetry: true })).toMatchObject({
+  const report = await check(TAKING, { trustSymmetry: true });
+  expect(report.notes).toBeUndefined();
+  expect(report).toMatchObject({
     exitCode: 0,
     symmetry: ["{a, b, c}"],
-    warnings: [],
     assumed: ["the spec is symmetric (--trust-symmetry)"],
   });
 });

@@ -71,7 +71,10 @@ describe("a file that is no report is refused in one line", () => {
     ["[]", "the file is not a report"],
     ['{"dscheck": "1", "overridden": []}', "the file describes a replay"],
     ["null", "the file is not a report"],
-    ['{"dscheck": "1", "violations": [], "schemaVersion": 2}', "the report has schemaVersion 2; expected 1"],
+    [
+      '{"dscheck": "1", "violations": [], "schemaVersion": 3}',
+      "the report has schemaVersion 3; expected 1 or 2",
+    ],
     [
       '{"dscheck": "1", "violations": [], "schemaVersion": 1, "error": null}',
       "an older version of dscheck wrote this report",
@@ -81,7 +84,7 @@ describe("a file that is no report is refused in one line", () => {
   });
 
   test("the report of a run that never began", () => {
-    const error = { code: 150, message: "specs/none.ts does not exist", action: null };
+    const error = { code: 150, message: "specs/none.ts does not exist", action: null, location: null };
     expect(message(JSON.stringify(errorReport("1.2.3", error)))).toContain("specs/none.ts does not exist");
   });
 });

@@ -3,6 +3,7 @@
  * verdicts, counts, and the behaviours that only one version allows. (report/changes.ts compares two states.)
  */
 
+import { FORMATS } from "../../base/formats.ts";
 import type { GivenDoubtPolicy } from "../../check/options/options.ts";
 import { isOfProperty, type TraceStep } from "../../engine/step/trace.ts";
 import type { Doubt, DoubtFields } from "../../report/doubts.ts";
@@ -160,7 +161,7 @@ export function diffReport(input: DiffInput): DiffReport {
   const same = isDifferent ? false : outcomes.includes("undecided") || isStopped ? null : true;
   return {
     dscheck: after.run.version,
-    schemaVersion: 1,
+    schemaVersion: FORMATS.report,
     kind: "diff",
     same,
     old: reportedVersion(before),

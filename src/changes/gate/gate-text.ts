@@ -6,6 +6,7 @@ import { assumedInWords } from "../../report/assumptions.ts";
 import { type ConclusionKind, conclusionOf, judgementOf } from "../../report/conclusion.ts";
 import { storedInWords } from "../../report/counts.ts";
 import { doubtsInWords, type ReportedDoubt } from "../../report/doubts.ts";
+import { type ReportedVerdict, reportedVerdict } from "../../report/formats/json.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { causesInWords } from "../../report/text/findings.ts";
 import { resizedInWords, toleratedInWords, walksInWords } from "../../report/text/simulation-text.ts";
@@ -14,7 +15,6 @@ import type { Paint } from "../../report/text/style.ts";
 import { originOf } from "../../report/text/trace-origin.ts";
 import { violationLines } from "../../report/text/trace-text.ts";
 import { skippingInWords } from "../../report/text/verdict-text.ts";
-import type { Verdict } from "../../search/result.ts";
 import { MARK_COLUMNS, tableLines, WIDTH } from "./log/table.ts";
 import type { CiCheck } from "./recorded-check.ts";
 
@@ -240,13 +240,18 @@ export function overallVerdict(
   rows: readonly CiRow[],
   isRefused: boolean,
   isInterrupted: boolean,
-): Verdict | "weaker" | "as-expected" | "not-run" {
+): ReportedVerdict | "weaker" | "as-expected" | "not-run" {
   const bad = rows.filter(({ good }) => good === false);
   const first = bad.find((row) => !isUnfinished(row)) ?? bad[0];
-  if (first !== undefined) return first.input?.report.verdict ?? "stopped";
+  if (first !== undefined) return verdictOfRow(first) ?? "stopped";
   if (isRefused) return "weaker";
   if (rows.every(({ good }) => good === null)) return "not-run";
   return isInterrupted ? "stopped" : "as-expected";
+}
+
+/** A check may hold and still fail the gate, for example with other counts than the recorded ones. */
+function verdictOfRow({ input, good }: CiRow): ReportedVerdict | null {
+  return input && reportedVerdict(input, good !== false);
 }
 
 export interface WrittenFile {
@@ -258,11 +263,10 @@ export interface WrittenFile {
 }
 
 /** Returns the fields of the JSON document that describe the checks. */
-export function ciReport(rows: readonly CiRow[], files: readonly WrittenFile[], verdict: string): object {
+export function ciReport(rows: readonly CiRow[], files: readonly WrittenFile[]): object {
   const written = (index: number | null): object[] =>
     files.filter((one) => one.index === index).map(({ kind, file }) => ({ kind, file }));
   return {
-    verdict,
     totals: { checks: rows.length, ...totals(rows) },
     checks: rows.map((row) => ({
       name: row.name,
@@ -282,7 +286,7 @@ export function ciReport(rows: readonly CiRow[], files: readonly WrittenFile[], 
       statesBefore: row.statesBefore,
       statesKept: row.statesKept,
       key: row.key,
-      verdict: row.input?.report.verdict ?? null,
+      verdict: verdictOfRow(row),
       conclusion: row.isScenario ? undefined : row.input?.report.conclusion,
       states: row.input?.result.states ?? null,
       sizes: row.input?.run.sizes?.rows,

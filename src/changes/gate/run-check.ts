@@ -13,6 +13,7 @@ import { checkOptions } from "../../check/options/options.ts";
 import { checkLeniently } from "../../check/run/runner.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import { doubtText } from "../../report/doubts.ts";
+import { warningsOf } from "../../report/doubts-of-check.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { verdictInWords } from "../../report/text/verdict-text.ts";
 import { type TypeCheck, typeDoubts } from "../../report/type-check.ts";
@@ -198,7 +199,7 @@ function differencesOf(check: CiCheck, input: ReportInput): string[] {
   return differencesFrom(check, report, {
     outcome: (expected) => {
       const isWarned = judgementOf(result).isPass && expected === "holds-without-warnings";
-      const found = isWarned ? report.warnings.map(doubtText).join(" ") : verdictInWords(run, result);
+      const found = isWarned ? warningsOf(run).map(doubtText).join(" ") : verdictInWords(run, result);
       return `expected ${expected}, got: ${found}`;
     },
     count: (name, found, expected) =>

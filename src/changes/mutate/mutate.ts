@@ -7,6 +7,7 @@
 
 import { disposedTogether } from "../../base/disposal.ts";
 import { EXIT, InternalError } from "../../base/errors.ts";
+import { FORMATS } from "../../base/formats.ts";
 import { interrupted } from "../../base/os/interrupt.ts";
 import { bundleData } from "../../check/load/bundle.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
@@ -102,7 +103,7 @@ export async function mutate(
   const { generated, distinct, depth } = report.states;
   return {
     dscheck: run.version,
-    schemaVersion: 1,
+    schemaVersion: FORMATS.report,
     spec: run.spec,
     file: run.file,
     command: run.command,

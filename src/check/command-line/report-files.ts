@@ -42,6 +42,10 @@ export async function reportTargets(given: CommandArguments): Promise<Target[]> 
   const numbered = files.flatMap((file) => [...numberedFiles(file, ""), ...numberedFiles(file, "walk-")]);
   const inputs = await inputsAtRisk(given, [...files, ...numbered]);
   const targets = texts.map((text): Target => {
+    if (text === "json" || text === "json=")
+      throw wrongOption(
+        "--report json needs a file, as in json=report.json; to print JSON, give --format json",
+      );
     const at = text.indexOf("=");
     const [kind, file] = [text.slice(0, at), text.slice(at + 1)];
     if (at <= 0 || file === "")

@@ -1,6 +1,7 @@
 /** Writes text and JSON to standard output, and warnings to standard error. */
 
 import { EXIT, UserError } from "../../base/errors.ts";
+import { FORMATS } from "../../base/formats.ts";
 import { packageVersion } from "../../base/os/version.ts";
 import { logLine } from "../../base/text/printable.ts";
 import { type Paint, paintFor, wantsColour } from "../../report/text/style.ts";
@@ -48,7 +49,7 @@ export function jsonText(document: object): string {
 
 /** Formats the JSON document of a command. Every such document begins with the same two fields. */
 export function documentText(fields: object): string {
-  return jsonText({ dscheck: packageVersion(), schemaVersion: 1, ...fields });
+  return jsonText({ dscheck: packageVersion(), schemaVersion: FORMATS.report, ...fields });
 }
 
 /** Returns the colour functions for standard output. They add no colour if it is unwanted or unsupported. */

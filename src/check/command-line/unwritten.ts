@@ -20,3 +20,11 @@ export function tryWriting<Result>(failure: string, write: () => Result): Result
     return null;
   }
 }
+
+/** Returns the JSON document to print. A failed write fails the command, so the document must not read as a pass. */
+export function withUnwritten(document: { readonly verdict: string; readonly exitCode: number }): object {
+  if (unwritten.length === 0 || document.exitCode !== EXIT.ok) return document;
+  const [{ code, message }] = unwritten;
+  const error = { code, message, action: null, location: null };
+  return { ...document, verdict: "failed", error, exitCode: code };
+}

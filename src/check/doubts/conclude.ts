@@ -60,7 +60,8 @@ export function doubtError(doubts: DoubtFields | undefined): ReportedError | nul
   if (code === undefined) return null;
   const ids = [...new Set(failing.map(({ id }) => id))];
   const message = `the check fails because of the ${ids.length === 1 ? "doubt" : "doubts"} ${listed(ids)}. ${acceptingInWords(doubts)}`;
-  return { code, message: message.replace(/\.$/, ""), action: null };
+  const { location } = failing.find((doubt) => codeOf(doubt) === code)!;
+  return { code, message: message.replace(/\.$/, ""), action: null, location };
 }
 
 /** A failure keeps its own exit code. */

@@ -64,6 +64,7 @@ export function errorOf(result: SearchResult): ReportedError | null {
       code: CODE_OF_FAILURE[result.failure.kind],
       message: result.failure.message,
       action: result.failure.action,
+      location: result.failure.location,
       ...(result.failure.suspicion && { suspicion: result.failure.suspicion }),
     };
   const shallowest = result.violations[0];
@@ -72,6 +73,7 @@ export function errorOf(result: SearchResult): ReportedError | null {
     code: CODE_OF_VIOLATION[judgementOf(result).violation!],
     message: shallowest.message,
     action: shallowest.kind === "action-error" ? shallowest.property : null,
+    location: shallowest.location,
   };
 }
 

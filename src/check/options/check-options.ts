@@ -101,8 +101,8 @@ export interface CheckOptions {
    */
   readonly types?: TypesMode;
   /**
-   * Whether a doubt sets the report's `error` and `exitCode`. It never changes `verdict`. Default: true, but false for
-   * TLA+.
+   * Whether a doubt sets the report's `error` and `exitCode`, and turns a pass into the verdict `in-doubt`. Default: true,
+   * but false for TLA+.
    */
   readonly strict?: boolean;
   /** The doubts to accept. An entry is a kind, or an id of the form `kind:name`. */

@@ -4,7 +4,7 @@
  */
 
 import { UserError, wrongOption } from "../../base/errors.ts";
-import { FORMATS } from "../../base/formats.ts";
+import { FORMATS, READABLE_REPORTS } from "../../base/formats.ts";
 import { packageVersion } from "../../base/os/version.ts";
 import { plural } from "../../base/text/layout.ts";
 import { isFields, matches } from "../../engine/step/pattern.ts";
@@ -42,9 +42,9 @@ export function readTrace(file: string, document: Fields, violation: string | nu
 }
 
 function fromReport(document: Fields, wanted: string | null): Trace {
-  if (document.schemaVersion !== FORMATS.report)
+  if (!READABLE_REPORTS.includes(document.schemaVersion))
     throw wrongOption(
-      `schemaVersion ${JSON.stringify(document.schemaVersion)} is not supported; this version of dscheck reads schemaVersion ${FORMATS.report}`,
+      `schemaVersion ${JSON.stringify(document.schemaVersion)} is not supported; this version of dscheck reads schemaVersion ${READABLE_REPORTS.join(" or ")}`,
     );
   const { trace: replayed, expected } = document;
   if (replayed !== undefined && wanted !== null)

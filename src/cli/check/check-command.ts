@@ -6,7 +6,7 @@ import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { commandFeatures, rawOptions } from "../../check/command-line/raw-options.ts";
 import { reportTargets, type Target, writeReports } from "../../check/command-line/report-files.ts";
 import { jsonText, paint, print, width } from "../../check/command-line/terminal.ts";
-import { unwritten } from "../../check/command-line/unwritten.ts";
+import { unwritten, withUnwritten } from "../../check/command-line/unwritten.ts";
 import { withDebugCommand } from "../../check/debug/saved-failures.ts";
 import { refuseConflicts } from "../../check/options/combinations/refuse.ts";
 import { allowingReduce } from "../../check/options/implied-reduce.ts";
@@ -14,6 +14,7 @@ import { withSizes } from "../../check/options/several-sizes.ts";
 import { type CommandHooks, runCheck, startCheck } from "../../check/run/check.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { withWholeTime } from "../../check/run/whole-time.ts";
+import { reportedAdvice } from "../../report/formats/json.ts";
 import { progressLine } from "../../report/progress/progress.ts";
 import type { SizeRow } from "../../report/sizes.ts";
 import { sizeRowLines } from "../../report/text/sizes-text.ts";
@@ -130,6 +131,7 @@ export async function runAndReport(
   const input = {
     ...checked,
     run: { ...saved.run, advice },
+    report: { ...checked.report, advice: reportedAdvice(advice) },
     coverage: given.flags.has("coverage"),
     verbose: given.flags.has("verbose"),
   };
@@ -140,7 +142,7 @@ export async function runAndReport(
   const style = { paint: paint(), width: width(), quiet: isSummary, written, omitsSizes: rowCount > 0 };
   if (rowCount > 0) await print("\n");
   if (log !== undefined) await print(log.beforeReport(checked));
-  await print((json ? jsonText(checked.report) : await textOfRun(input, style)) + printed);
+  await print((json ? jsonText(withUnwritten(input.report)) : await textOfRun(input, style)) + printed);
   return checked;
 }
 

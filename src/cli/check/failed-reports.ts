@@ -1,13 +1,12 @@
 /** Reports a command that ends with an error. A CI system would otherwise read the report files of an earlier run. */
 
-import { EXIT, oneLine, UserError } from "../../base/errors.ts";
+import { EXIT } from "../../base/errors.ts";
 import { shellCommand } from "../../base/os/shell.ts";
 import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { givenWords } from "../../check/command-line/raw-options.ts";
 import { type Target, writeReports } from "../../check/command-line/report-files.ts";
 import { print } from "../../check/command-line/terminal.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
-import { messageOf } from "../../spec/errors.ts";
 
 /** The options that a report omits from its command. A value of --conf may be a credential. */
 const OMITTED = ["report", "format", "conf"];
@@ -28,18 +27,18 @@ export async function reportingFailure<Result>(
 
 /** Describes a run that has no result, for example because the spec or an option is wrong. */
 export async function failedRun(given: CommandArguments, error: unknown): Promise<ReportInput> {
-  const { exitCodeOfError } = await import("../../check/errors/exit-code.ts");
+  const { errorData } = await import("../../check/errors/error-data.ts");
   const { packageVersion } = await import("../../base/os/version.ts");
   const { failedInput } = await import("../../report/formats/failed-run.ts");
-  const exitCode = exitCodeOfError(error);
+  const { code: exitCode, message, place } = errorData(error);
   const command = given.command === "check" ? [] : [given.command];
   return failedInput({
     version: packageVersion(),
     file: given.spec!,
     command: shellCommand([...command, given.spec!, ...givenWords(given, OMITTED)]),
     exitCode,
-    message: oneLine(messageOf(error)),
+    message,
     kind: exitCode === EXIT.internal ? "internal" : "spec",
-    location: error instanceof UserError ? error.place : null,
+    location: place,
   });
 }

@@ -38,6 +38,7 @@ import { repositoryRoot } from "../../changes/revisions/git.ts";
 import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { givenWords, rawOptions, resources } from "../../check/command-line/raw-options.ts";
 import { documentText, paint, print, printOn, warn, width } from "../../check/command-line/terminal.ts";
+import { withUnwritten } from "../../check/command-line/unwritten.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { checkOptions } from "../../check/options/options.ts";
 import { annotation } from "../../report/formats/github.ts";
@@ -164,7 +165,8 @@ async function conclude(
     const head = { config: displayPath(config.file), base: shownBase, ...changes };
     const uncovered = uncoveredIn(rows);
     const warnings = uncovered.length > 0 && { uncovered };
-    await print(documentText({ ...head, ...ciReport(rows, files, verdict), ...warnings, exitCode }));
+    const document = { ...head, verdict, ...ciReport(rows, files), ...warnings, exitCode };
+    await print(documentText(withUnwritten(document)));
     // Write annotations to standard error, where GitHub also reads them, to keep standard output pure JSON.
     process.stderr.write(annotations);
   } else {

@@ -18,6 +18,7 @@ import {
   writeTexts,
 } from "../../check/command-line/report-files.ts";
 import { jsonText, paint, print, warn, width } from "../../check/command-line/terminal.ts";
+import { withUnwritten } from "../../check/command-line/unwritten.ts";
 import { policyFor, withDoubts } from "../../check/doubts/conclude.ts";
 import { DoubtLog } from "../../check/doubts/doubt-log.ts";
 import { bundle, bundleData } from "../../check/load/bundle.ts";
@@ -77,7 +78,8 @@ export async function conformCommand(typed: CommandArguments, json: boolean): Pr
   const printed = writeTexts(targets, (kind) => FORMATS[kind](input));
   const notes = doubtsText(report, { paint: paint(), width: width() });
   const text = errors.length === logs.length ? "" : conformText(report, paint(), width()) + notes;
-  await print(json ? jsonText(report) : text + printed);
+  const verdict = report.verdict === "conforms" && report.exitCode !== EXIT.ok ? "in-doubt" : report.verdict;
+  await print(json ? jsonText(withUnwritten({ ...report, verdict })) : text + printed);
   return report.exitCode;
 }
 

@@ -1,6 +1,7 @@
 /** The thread program of `dscheck describe`: loads a spec and returns its declarations as data. */
 
 import { EXIT, UserError } from "../../base/errors.ts";
+import { FORMATS } from "../../base/formats.ts";
 import { packageVersion } from "../../base/os/version.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
 import { sourcePlace } from "../../check/load/source-map.ts";
@@ -79,7 +80,7 @@ function description(loaded: LoadedFile, values: Record<string, ParameterValue>,
     bindings.map((binding) => ({ name: binding.name, values: binding.values.length }));
   return {
     dscheck: packageVersion(),
-    schemaVersion: 1,
+    schemaVersion: FORMATS.report,
     spec: spec.name,
     summary: spec.summary,
     source: spec.source,

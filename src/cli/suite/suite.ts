@@ -86,8 +86,8 @@ async function reportOf(check: RecordedCheck, { resources, signal }: SuiteOption
   try {
     return (await runRecorded(check, resources, signal)).report;
   } catch (error) {
-    const { code, message } = errorData(error);
-    return errorReport(packageVersion(), { code, message, action: null });
+    const { code, message, place } = errorData(error);
+    return errorReport(packageVersion(), { code, message, action: null, location: place });
   }
 }
 
@@ -110,7 +110,7 @@ export function commandOf(check: RecordedCheck, resources: Resources): string {
 /** Returns one message for each value of `report` that differs from the recorded value. */
 export function differencesOf(check: RecordedCheck, report: CheckReport): string[] {
   return differencesFrom(check, report, {
-    outcome: (recorded) => `verdict: recorded ${recorded}, got ${report.verdict}`,
+    outcome: (recorded) => `verdict: recorded ${recorded}, got ${report.conclusion.kind}`,
     count: (name, found, recorded) =>
       `${name === "traceLength" ? "trace length" : name}: recorded ${recorded}, got ${found ?? "none"}`,
   });

@@ -23,7 +23,7 @@ function differences(before: CheckReport, after: CheckReport): string[] {
     changedPairs([before, after], (report) => Object.entries(factsOf(report))).map(
       (pair) => `${pair.name} ${valueText(pair.old)} -> ${valueText(pair.new)}`,
     );
-  const verdict = changed(({ conclusion }) => ({ verdict: conclusion?.kind }));
+  const verdict = changed(({ conclusion }) => ({ verdict: conclusion.kind }));
   // The other facts of two runs are not comparable if the runs ended for different reasons.
   if (verdict.length > 0) return verdict;
   const areComplete = [before, after].every((report) => report.error === null && queuedOf(report) === 0);

@@ -20,7 +20,11 @@ export interface FailedRun {
 
 export function failedInput(failed: FailedRun): ReportInput {
   const { version, file, command, exitCode, message, kind, location } = failed;
-  const report = { ...errorReport(version, { code: exitCode, message, action: null }), file, command };
+  const report = {
+    ...errorReport(version, { code: exitCode, message, action: null, location }),
+    file,
+    command,
+  };
   const result: SearchResult = { ...emptyResult(), failure: { kind, message, action: null, location } };
   const run = unknownRun(version, file, command);
   const ending = { exitCode, error: report.error, expected: null };

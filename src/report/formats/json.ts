@@ -1,10 +1,11 @@
 /**
- * The JSON report of a run, which `check()` also returns. While `schemaVersion` is 1, fields may be added but never
+ * The JSON report of a run, which `check()` also returns. Within one `schemaVersion`, fields may be added but never
  * changed. Unless a limit or an interrupt ended the run, only `time`, `memory`, `workers` and `spark` vary between runs.
  *
  * Users read the doc comments of these types in docs/schemas. `npm run test:schemas -- -u` writes those files.
  */
 
+import { EXIT } from "../../base/errors.ts";
 import { FORMATS } from "../../base/formats.ts";
 import type { Suspicion } from "../../engine/objections/objection.ts";
 import {
@@ -12,6 +13,7 @@ import {
   type Itf,
   type ItfState,
   meaningOf,
+  type Place,
   type TraceStep,
   type Violation,
 } from "../../engine/step/trace.ts";
@@ -26,13 +28,20 @@ import {
   listChangesIn,
   type StateChange,
 } from "../changes.ts";
-import { conclusionOf, type ReportedConclusion } from "../conclusion.ts";
+import { conclusionOf, isPassing, type ReportedConclusion } from "../conclusion.ts";
 import type { DoubtFields } from "../doubts.ts";
-import { type Warning, warningsOf } from "../doubts-of-check.ts";
 import type { MESSAGE_WORDS } from "../itf.ts";
 import { inNotation } from "../notation.ts";
 import type { SummaryLine } from "../outcome.ts";
-import type { AddedProperty, DeclaredModel, Expected, FaultScope, RunInfo, TlaFiles } from "../run-info.ts";
+import type {
+  AddedProperty,
+  Advice,
+  DeclaredModel,
+  Expected,
+  FaultScope,
+  RunInfo,
+  TlaFiles,
+} from "../run-info.ts";
 import type { Shortcuts } from "../shortcuts.ts";
 import type { SizeRow } from "../sizes.ts";
 import { storyOf } from "../story.ts";
@@ -43,7 +52,7 @@ import type { TypeCheck } from "../type-check.ts";
 import { scenarioFile } from "./scenario.ts";
 
 // The generator of docs/schemas needs the explicit type.
-export const SCHEMA_VERSION: 1 = FORMATS.report;
+export const SCHEMA_VERSION: 2 = FORMATS.report;
 
 /** A changed value, or the members that a set gained and lost. `before` or `after` is absent if there was no value. */
 export type ReportedChange =
@@ -54,7 +63,10 @@ export type ReportedChange =
 export interface ReportedStep
   extends Pick<TraceStep, "step" | "action" | "alias" | "innerAction">,
     Partial<
-      Pick<TraceStep, "arguments" | "fault" | "relevant" | "operations" | (typeof MESSAGE_WORDS)[number]>
+      Pick<
+        TraceStep,
+        "location" | "arguments" | "fault" | "relevant" | "operations" | (typeof MESSAGE_WORDS)[number]
+      >
     > {
   /** The kind of fault; absent if the step is not a fault. */
   readonly faultKind?: string;
@@ -110,15 +122,22 @@ export interface ReportedError {
   readonly message: string;
   /** The action that failed, if any. */
   readonly action: string | null;
+  /** The place of the mistake in a source file; null if it has none, like a wrong option. */
+  readonly location: Place | null;
   /** Set if a check for any number of rounds has neither proved nor refuted a property. */
   readonly suspicion?: Suspicion;
 }
+
+/** A search that holds is `in-doubt` if a doubt fails the check, and `unexpected` if another result was expected. */
+export type ReportedVerdict = Verdict | "in-doubt" | "unexpected";
+
+export interface ReportedAdvice extends Pick<Advice, "reason" | "commands"> {}
 
 /** The JSON report of a check. */
 export interface CheckReport extends DoubtFields, TlaFiles {
   /** The version of dscheck. */
   readonly dscheck: string;
-  /** While this is 1, fields may be added, but never change. */
+  /** Within one version, fields may be added, but never change. */
   readonly schemaVersion: typeof SCHEMA_VERSION;
   /** The spec's name; null if the spec could not be loaded. */
   readonly spec: string | null;
@@ -132,20 +151,21 @@ export interface CheckReport extends DoubtFields, TlaFiles {
   readonly symmetry: readonly string[];
   /** The model's ids and variables, for interpreting its states; null if the spec could not be loaded. */
   readonly model: Pick<DeclaredModel, "idSets" | "variables" | "notation" | "library"> | null;
+  /** The places at which the actions are declared. */
+  readonly actions: readonly { readonly name: string; readonly location: Place | null }[];
   /** The number of worker threads. */
   readonly workers: number;
   /**
-   * `holds-within` means within the bounds. `stopped` means no verdict, also after a simulation that found nothing. For
-   * `failed`, see `error`.
+   * It is `holds` or `holds-within` only if `exitCode` is 0. `holds-within` means within the bounds. `stopped` means no
+   * verdict, also after a simulation that found nothing. For `failed` and `in-doubt`, see `error`.
    */
-  readonly verdict: Verdict;
-  /** The claim of the check, and its limits. Absent only in reports of 0.7.0 and earlier. */
-  readonly conclusion?: ReportedConclusion;
-  /**
-   * The verdict and its limits in words, as in the last lines of the text report. The wording may change between
-   * releases. Absent only in reports of 0.10.0 and earlier.
-   */
-  readonly summary?: readonly SummaryLine[];
+  readonly verdict: ReportedVerdict;
+  /** The claim of the check, and its limits. */
+  readonly conclusion: ReportedConclusion;
+  /** The verdict and its limits in words, as in the last lines of the text report. The wording may change between releases. */
+  readonly summary: readonly SummaryLine[];
+  /** The next steps, the most useful first. The wording of a `reason` may change between releases. */
+  readonly advice: readonly ReportedAdvice[];
   /**
    * `generated` counts states with repetitions, `distinct` counts different states, and `queued` those that were not
    * expanded. `boundTerminal` counts the states that have no successor because of a bound. `depth` counts steps.
@@ -221,8 +241,6 @@ export interface CheckReport extends DoubtFields, TlaFiles {
    * `StateDeque`, the search was depth-first: traces, `depth` and `levels` follow paths that need not be shortest.
    */
   readonly inOrder?: string;
-  /** Repeats those `notes` that have one of these kinds. */
-  readonly warnings: readonly Warning[];
   /** The result of the type check; absent if it is off, or the spec is not TypeScript. */
   readonly types?: TypeCheck;
   /** The limit or interrupt that ended the run without a verdict, or null. */
@@ -261,13 +279,15 @@ export interface ExitStatus {
   readonly expected: Expected | null;
 }
 
+type Searched = { readonly run: RunInfo; readonly result: SearchResult };
+
 export function checkReport(
   run: RunInfo,
   result: SearchResult,
   ending: ExitStatus,
   fullStates: boolean,
 ): CheckReport {
-  const { verdict, kind, bounds, faults, notChecked, assumed } = conclusionOf(run, result);
+  const { kind, bounds, faults, notChecked, assumed } = conclusionOf(run, result);
   const allAssumed = assumptionsOf(run, result);
   return {
     dscheck: run.version,
@@ -284,10 +304,12 @@ export function checkReport(
       ...(run.declared.notation && { notation: run.declared.notation }),
       ...(run.declared.library && { library: run.declared.library }),
     },
+    actions: run.declared.actions.map(({ name, location }) => ({ name, location })),
     workers: result.workers,
-    verdict,
+    verdict: reportedVerdict({ run, result }, ending.exitCode === EXIT.ok),
     conclusion: { kind, bounds, faults, notChecked, assumed },
     summary: summaryOf({ run, result, expected: ending.expected }),
+    advice: reportedAdvice(run.advice),
     states: result.states,
     ...(result.excused === undefined ? {} : { excused: result.excused }),
     ...(run.sizes && { sizes: run.sizes.rows }),
@@ -325,7 +347,6 @@ export function checkReport(
     ...(result.spark && { spark: result.spark }),
     secondOpinion: result.crossCheck ?? null,
     ...(result.inOrder === undefined ? {} : { inOrder: result.inOrder }),
-    warnings: warningsOf(run),
     ...run.doubts,
     stopped: result.stopped,
     ...(result.sampled === undefined ? {} : { sampled: result.sampled }),
@@ -354,17 +375,28 @@ export function checkReport(
   };
 }
 
+/** Returns the verdict of a search. It reads as a pass only if the check has passed too. */
+export function reportedVerdict({ run, result }: Searched, hasPassed: boolean): ReportedVerdict {
+  const { verdict, kind } = conclusionOf(run, result);
+  if (hasPassed || !isPassing(verdict)) return verdict;
+  return kind === "in-doubt" ? kind : "unexpected";
+}
+
+export function reportedAdvice(advice: readonly Advice[] = []): ReportedAdvice[] {
+  return advice.map(({ reason, commands }) => ({ reason, commands }));
+}
+
 /** Brings a report up to date, after the doubts of its run were judged. */
 export function withEnding(
   { notes: _notes, hiddenNotes: _hidden, unmatchedNotes: _unmatched, ...report }: CheckReport,
-  { run, result }: { readonly run: RunInfo; readonly result: SearchResult },
+  { run, result }: Searched,
   ending: ExitStatus,
 ): CheckReport {
   return {
     ...report,
-    ...(report.conclusion && { conclusion: { ...report.conclusion, kind: conclusionOf(run, result).kind } }),
+    verdict: reportedVerdict({ run, result }, ending.exitCode === EXIT.ok),
+    conclusion: { ...report.conclusion, kind: conclusionOf(run, result).kind },
     summary: summaryOf({ run, result, expected: ending.expected }),
-    warnings: warningsOf(run),
     ...run.doubts,
     ...(run.types && { types: run.types }),
     ...ending,
@@ -422,6 +454,7 @@ export function reportedStep(
   return {
     step: step.step,
     action: step.action,
+    location: step.location,
     ...(step.innerAction && { innerAction: step.innerAction }),
     arguments: step.arguments,
     fault: step.fault,

@@ -1,4 +1,4 @@
-/** The JSON report of a replay, which `replay()` also returns. While `schemaVersion` is 1, fields are only added. */
+/** The JSON report of a replay, which `replay()` also returns. Within one `schemaVersion`, fields are only added. */
 import type { StepDifference, TraceStep, Violation, ViolationKind } from "../../engine/step/trace.ts";
 import type { DoubtFields } from "../doubts.ts";
 import type { Expected, RunInfo, TlaFiles } from "../run-info.ts";
@@ -44,7 +44,7 @@ export interface Override {
 export interface ReplayReport extends TlaFiles, DoubtFields {
   /** The version of dscheck. */
   readonly dscheck: string;
-  /** While this is 1, fields may be added, but never change. */
+  /** Within one version, fields may be added, but never change. */
   readonly schemaVersion: typeof SCHEMA_VERSION;
   /** The spec's name. */
   readonly spec: string;

@@ -6,7 +6,10 @@ import { outcomeWords, type ResultKind, type SummaryLine } from "../../report/ou
 const EARLIER =
   "This report may not record every limit of its verdict. To see them all, run the check again.";
 
-export function earlierSummary(report: CheckReport, outcome: ResultKind): SummaryLine[] {
+/** A report with `schemaVersion` 1 has the field `warnings`. */
+type EarlierReport = CheckReport & { readonly warnings?: readonly { readonly message: string }[] };
+
+export function earlierSummary(report: EarlierReport, outcome: ResultKind): SummaryLine[] {
   const { conclusion, bounds, warnings = [], notes = [], error, expected } = report;
   const reached = bounds
     .filter(({ hit }) => hit)

@@ -3,6 +3,7 @@
  * the ends of a trace. The states in between are rebuilt from the changes that each step lists.
  */
 
+import { READABLE_REPORTS } from "../../base/formats.ts";
 import type { Itf, ItfState, TraceStep } from "../../engine/step/trace.ts";
 import { BLANK_STEP } from "../../engine/step/trace.ts";
 import { countFacts } from "../../report/counts.ts";
@@ -84,8 +85,10 @@ function parsed(text: string): CheckReport {
     );
   if (typeof report?.dscheck !== "string" || !Array.isArray(report.violations))
     throw new ReportFileError("the file is not a report; create one with `dscheck SPEC --format json`");
-  if (report.schemaVersion !== 1)
-    throw new ReportFileError(`the report has schemaVersion ${report.schemaVersion}; expected 1`);
+  if (!READABLE_REPORTS.includes(report.schemaVersion))
+    throw new ReportFileError(
+      `the report has schemaVersion ${report.schemaVersion}; expected ${READABLE_REPORTS.join(" or ")}`,
+    );
   return report as CheckReport;
 }
 

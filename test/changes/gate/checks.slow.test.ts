@@ -65,7 +65,7 @@ describe("a run", () => {
     repository.write("dscheck.config.ts", text);
     expect(outputs()).toMatch(/^verdict=as-expected\n(.*\n)*trace=dscheck-report\/traces\/1-counter\.html\n/);
     repository.write("dscheck.config.ts", text.replace("distinct: 2", "distinct: 3"));
-    expect(outputs()).toMatch(/^verdict=holds\n(.*\n)*trace=\n/);
+    expect(outputs()).toMatch(/^verdict=unexpected\n(.*\n)*trace=\n/);
   });
 
   test("a spec that does not compile fails its check alone, with its place", () => {

@@ -42,7 +42,6 @@ test("finds all minimal combinations that violate each property, and checks noth
             })),
             violations: broken.map((property) => ({ property, steps: 1 })),
             stopped: null,
-            warnings: [],
           } as unknown as CheckReport;
         };
         const propertiesOf = () => names.map((name) => ({ name, kind: "invariant" as const }));

@@ -275,9 +275,9 @@ describe("a recorded trace is refused when", () => {
   test.each<[string, object, string | null, string]>([
     [
       "another version made it",
-      { ...base, schemaVersion: 2 },
+      { ...base, schemaVersion: 3 },
       null,
-      "t.json: schemaVersion 2 is not supported; this version of dscheck reads schemaVersion 1",
+      "t.json: schemaVersion 3 is not supported; this version of dscheck reads schemaVersion 1 or 2",
     ],
     [
       "nothing was violated",

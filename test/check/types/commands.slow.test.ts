@@ -112,7 +112,7 @@ test("check() reports the types", () => {
 test("resume keeps the mode, and accepts another", { tags: "costly" }, () => {
   expect(run("typo.ts --types error --checkpoint saved --max-states 1").stderr).toContain("resume with");
   cpSync(join(scratch.directory, "saved"), join(scratch.directory, "copy"), { recursive: true });
-  expect(reportOf("resume saved")).toMatchObject({ verdict: "holds-within", exitCode: 150 });
+  expect(reportOf("resume saved")).toMatchObject({ verdict: "in-doubt", exitCode: 150 });
   expect(run("resume copy --types note")).toMatchObject({ code: 0, stderr: "" });
 });
 

@@ -23,6 +23,8 @@ function stable(words: readonly string[]): Partial<CheckReport> {
   return rest;
 }
 
+const IN_COUNTERS = expect.objectContaining({ file: COUNTERS });
+
 describe("verdicts and exit codes", () => {
   test.each<[string, string[], number, Partial<CheckReport>]>([
     ["holds", [TEN], 0, { verdict: "holds" }],
@@ -36,13 +38,13 @@ describe("verdicts and exit codes", () => {
       "an action threw",
       [COUNTERS, "--set", "bug=action-throws"],
       75,
-      { error: { code: 75, message: "two is too many", action: "CountUp" } },
+      { error: { code: 75, message: "two is too many", action: "CountUp", location: IN_COUNTERS } },
     ],
     [
       "a property threw",
       [COUNTERS, "--set", "bug=property-throws"],
       76,
-      { error: { code: 76, message: "cannot say", action: null } },
+      { error: { code: 76, message: "cannot say", action: null, location: IN_COUNTERS } },
     ],
     ["impure", [COUNTERS, "--set", "bug=impure"], 78, { verdict: "failed" }],
     [
@@ -98,7 +100,7 @@ describe("verdicts and exit codes", () => {
       "an expectation that is not met",
       [COUNTERS, "--expect", "violated"],
       1,
-      { expected: { outcome: "violated", met: false } },
+      { verdict: "unexpected", expected: { outcome: "violated", met: false } },
     ],
     ["an expected stop", [COUNTERS, "--max-depth", "1", "--expect", "stopped"], 0, { verdict: "stopped" }],
     ["an unexpected stop", [COUNTERS, "--max-depth", "1", "--expect", "holds"], 152, { verdict: "stopped" }],

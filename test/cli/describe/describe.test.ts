@@ -63,7 +63,7 @@ Final states
 test("two-phase commit as data", () => {
   const data = described([TWO_PHASE, "--nodes", "4"]);
   expect(data).toMatchObject({
-    schemaVersion: 1,
+    schemaVersion: 2,
     spec: "two-phase-commit",
     parameters: [
       {

@@ -198,7 +198,7 @@ describe("different versions", () => {
   test("the JSON document has the changes and the behaviour", () => {
     const report = json([DOOR, BROKEN]);
     expect(report).toMatchObject({
-      schemaVersion: 1,
+      schemaVersion: 2,
       kind: "diff",
       same: false,
       exitCode: 1,

@@ -86,7 +86,10 @@ describe("a report that differs from its row", () => {
 
   test("because it is an error", () =>
     expect(
-      differencesOf(ROW, { ...report, error: { code: 151, message: "no such property", action: null } }),
+      differencesOf(ROW, {
+        ...report,
+        error: { code: 151, message: "no such property", action: null, location: null },
+      }),
     ).toEqual(["error 151: no such property"]));
 });
 

@@ -282,7 +282,6 @@ Inv == x = 0
   expect(JSON.parse(fileOf("branch.json"))).toMatchObject({
     properties: [{ name: "Inv", verdict: "violated" }],
     violations: [{ steps: 1, reads: [{}] }],
-    warnings: [],
   });
   for (const file of ["branch.json", "branch.yaml"])
     expect(run(`replay ${file}`), file).toMatchObject({ code: 0, stdout: expect.stringContaining("Inv") });

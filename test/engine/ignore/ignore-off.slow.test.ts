@@ -28,7 +28,8 @@ test.each([
 
 test("the report names the network, and has no warning about it", async () => {
   const report = await checked(join(ROOT, "test/fixtures/needs-ignored.ts"), { workers: 2 });
-  expect(report).toMatchObject({ verdict: "violated", warnings: [], ignoreOff: [{ network: "net" }] });
+  expect(report).toMatchObject({ verdict: "violated", ignoreOff: [{ network: "net" }] });
+  expect(report.notes).toBeUndefined();
 });
 
 test("the text report names s.unignored if a property reads a mailbox", { tags: "costly" }, () => {

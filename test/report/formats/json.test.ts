@@ -15,13 +15,15 @@ test("the report of a pass", () => {
   });
   expect(checkReport(run(), found, ending, false)).toEqual({
     dscheck: "1.2.3",
-    schemaVersion: 1,
+    schemaVersion: 2,
     spec: "raft",
     file: "specs/raft.ts",
     command: "npx dscheck specs/raft.ts --nodes 3",
     parameters: { nodes: 3, maxElections: 2, bug: "none" },
     symmetry: ["nodes"],
     model: { idSets: run().declared.idSets, variables: run().declared.variables },
+    actions: run().declared.actions.map(({ name, location }) => ({ name, location })),
+    advice: [],
     workers: 2,
     verdict: "holds-within",
     conclusion: expect.objectContaining({ kind: "holds-within" }),
@@ -36,7 +38,6 @@ test("the report of a pass", () => {
     // The field is always there; this run was not audited.
     audit: null,
     secondOpinion: null,
-    warnings: [],
     stopped: null,
     expected: null,
     time: { wallSeconds: 12.346 },
@@ -46,12 +47,12 @@ test("the report of a pass", () => {
   });
 });
 
-test("warnings have their subject and location", () => {
+test("doubts have their subject and location", () => {
   const found = result({
     properties: [{ name: "ElectionSafety", kind: "invariant", verdict: "vacuous" }],
     coverage: { actions: { Timeout: { enabled: 0, generated: 0 }, Restart: { enabled: 1, generated: 1 } } },
   });
-  expect(checkReport(withDoubts(run(), found), found, ending, false).warnings).toEqual([
+  expect(checkReport(withDoubts(run(), found), found, ending, false).notes).toMatchObject([
     {
       kind: "never-enabled",
       name: "Timeout",
@@ -87,6 +88,7 @@ test("a trace has full states at its ends, and changes in between", () => {
     {
       step: 1,
       action: "Append(n1)",
+      location: null,
       arguments: { i: "n1" },
       fault: false,
       relevant: true,
@@ -100,6 +102,7 @@ test("a trace has full states at its ends, and changes in between", () => {
     {
       step: 2,
       action: "Set",
+      location: null,
       arguments: {},
       fault: true,
       relevant: false,
@@ -126,7 +129,7 @@ test("sets report what they gained and lost", () => {
 });
 
 test("an error has the fields of a run", () => {
-  const error = { code: 151, message: "there is no option --x", action: null };
+  const error = { code: 151, message: "there is no option --x", action: null, location: null };
   const report = errorReport("1.2.3", error);
   expect(report).toMatchObject({ spec: null, verdict: "failed", error, exitCode: 151 });
   expect(Object.keys(report)).toEqual(

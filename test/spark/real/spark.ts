@@ -27,14 +27,18 @@ const built = {
 export type RawOptions = import("../../../src/check/options/options.ts").RawOptions;
 
 /** What does not depend on who has the states: all but time, memory, workers, and what only all values or states give. */
-export type Lasting = Omit<CheckReport, "time" | "memory" | "workers" | "warnings" | "secondOpinion">;
+export type Lasting = Omit<
+  CheckReport,
+  "time" | "memory" | "workers" | "secondOpinion" | "summary" | "advice"
+>;
 
 function lasting(report: CheckReport): Lasting {
   const {
     time: _,
     memory: __,
     workers: ___,
-    warnings: ____,
+    // Its commands name the place of the search.
+    advice: ____,
     secondOpinion: _____,
     attempts: ______,
     shortAudit: _______,
@@ -50,7 +54,7 @@ function lasting(report: CheckReport): Lasting {
     ...rest,
     ...(notes && { notes: notes.map(withoutUnsentType) }),
     assumed: withoutAudit(assumed),
-    ...(conclusion && { conclusion: { ...conclusion, assumed: withoutAudit(conclusion.assumed) } }),
+    conclusion: { ...conclusion, assumed: withoutAudit(conclusion.assumed) },
   };
 }
 

@@ -22,7 +22,8 @@ test.for<[string, Record<string, number>]>([
   ["paxos.ts", { nodes: 2, ballots: 2 }],
 ])("%s holds and reaches its goals", async ([name, set]) => {
   const report = await checked(join(ROOT, "examples/paper", name), { set });
-  expect(report).toMatchObject({ verdict: "holds-within", warnings: [] });
+  expect(report).toMatchObject({ verdict: "holds-within" });
+  expect(report.notes).toBeUndefined();
 });
 
 test.for(readdirSync(join(ROOT, SCENARIOS)).filter((name) => name.endsWith(".yaml")))(

@@ -1,5 +1,6 @@
 /** The JSON document of `dscheck diff --reductions`, which compares a spec with and without its reductions. */
 
+import { FORMATS } from "../../../base/formats.ts";
 import type { Violation, ViolationKind } from "../../../engine/step/trace.ts";
 import type { DoubtFields } from "../../../report/doubts.ts";
 import { type ReportedError, type ReportedStep, reportedStep } from "../../../report/formats/json.ts";
@@ -102,7 +103,7 @@ export function reductionsReport(input: ReductionsInput): ReductionsReport {
   const same = isDifferent || searches[0].isComplete ? !isDifferent : null;
   return {
     dscheck: run.version,
-    schemaVersion: 1,
+    schemaVersion: FORMATS.report,
     kind: "diff-reductions",
     same,
     file: input.file,

@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { disposedTogether } from "../../../base/disposal.ts";
 import { EXIT, wrongOption } from "../../../base/errors.ts";
+import { FORMATS } from "../../../base/formats.ts";
 import { wholeNumber } from "../../../base/numbers.ts";
 import { interruptible, stopHandlingInterrupts } from "../../../base/os/interrupt.ts";
 import { packageVersion } from "../../../base/os/version.ts";
@@ -183,10 +184,11 @@ function reportOf(table: RepairTable): RepairReport {
   const exitCode = outcome.repaired === null ? EXIT.stopped : outcome.repaired ? EXIT.ok : EXIT.different;
   const { interruptedSize } = table;
   const message = `interrupted ${withSizes(table, [interruptedSize!])}; no verdict`;
-  const error = interruptedSize === undefined ? null : { code: EXIT.interrupted, message, action: null };
+  const error =
+    interruptedSize === undefined ? null : { code: EXIT.interrupted, message, action: null, location: null };
   return {
     dscheck: packageVersion(),
-    schemaVersion: 1,
+    schemaVersion: FORMATS.report,
     kind: "diff-repair",
     ...outcome,
     ...table,
