@@ -338,7 +338,7 @@ test("a variable may be undefined if that is one of its initial values", () => {
     m.action("B", {}, (s) => s.apply(forget, 0));
     m.action("C", { i: nodes }, (s, { i }) => s.set(other, i, undefined));`);
   // one is 1 or undefined; two nodes that are alike have 1 or undefined each.
-  expect(report).toMatchObject({ verdict: "holds", states: { distinct: 6 } });
+  expect(report).toMatchObject({ verdict: "in-doubt", states: { distinct: 6 } });
 });
 
 test.each<[string, string]>([
@@ -378,7 +378,7 @@ test("several messages may be given as an array, a List or a Set; a mailbox is t
           .send(fifo, nodes.toSet().map((i) => ({ type: "B", from: i, to: i })))
       : undefined));
     m.invariant("Asked", (s) => s.get(x) === 0 || nodes.every((i) => s.mailbox(fifo, i).size === 1));`);
-  expect(report).toMatchObject({ verdict: "holds", states: { distinct: 2 } });
+  expect(report).toMatchObject({ verdict: "in-doubt", states: { distinct: 2 } });
   expect(report.notes.map(({ message }: { message: string }) => message)).toEqual([
     "Messages are sent on fifo, but no action receives them",
   ]);
@@ -487,6 +487,7 @@ test("a possible typo or omission is a doubt, with its line, in every report", (
   const place = ({ file, line }: { file: string; line: number }): string => `${file}:${line}`;
   expect(report.notes.map((one: { message: string }) => one.message)).toEqual([
     "Messages of type Ask are sent on net, but no action receives them; did you mean Aks?",
+    "The check tested no property",
     "Action HandleAsk is never enabled: no message of type Aks is ever sent on net",
   ]);
   expect(place(report.notes[0].location)).toBe(line);

@@ -3,7 +3,7 @@
 import type { Itf, ItfState, ValueDifference } from "../../engine/step/trace.ts";
 import { changesByPosition, isSetChange } from "../../report/changes.ts";
 import { NONE } from "../../report/formats/itf-trace.ts";
-import type { ReportedChange } from "../../report/formats/json.ts";
+import type { ReportedChange } from "../../report/formats/json-step.ts";
 import { fieldText, format, recordFields, same } from "../../report/itf.ts";
 
 type Changes = Readonly<Record<string, ReportedChange>>;

@@ -12,7 +12,7 @@ import type { ScenarioStep } from "../../engine/step/scenario.ts";
 import type { Itf, ItfState, ValueDifference } from "../../engine/step/trace.ts";
 import { claimOf } from "../../report/claim.ts";
 import { toStandard } from "../../report/formats/itf-trace.ts";
-import { changedByPath, type ReportedChange } from "../../report/formats/json.ts";
+import { changedByPath, type ReportedChange } from "../../report/formats/json-step.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { faultOfMessageFields } from "../../spec/front-end/guesses.ts";
 import { show } from "../../spec/values/show.ts";

@@ -3,13 +3,8 @@ import type { StepDifference, TraceStep, Violation, ViolationKind } from "../../
 import type { DoubtFields } from "../doubts.ts";
 import type { Expected, RunInfo, TlaFiles } from "../run-info.ts";
 import { effectRows } from "../text/trace-text.ts";
-import {
-  type FailureFields,
-  type ReportedError,
-  type ReportedStep,
-  reportedStep,
-  type SCHEMA_VERSION,
-} from "./json.ts";
+import type { FailureFields, ReportedError, SCHEMA_VERSION } from "./json.ts";
+import { type ReportedStep, reportedStep } from "./json-step.ts";
 
 /** One step in the result of `replay`. */
 export interface ReplayedStep extends ReportedStep {

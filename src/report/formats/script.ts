@@ -8,7 +8,7 @@ import { claimOf } from "../claim.ts";
 import { type ItfEntries, mapEntries, ownerText, same } from "../itf.ts";
 import { withoutLibrary } from "../notation.ts";
 import type { RunInfo } from "../run-info.ts";
-import { byPath, type ReportedChange, type ReportedStep } from "./json.ts";
+import { byPath, type ReportedChange, type ReportedStep } from "./json-step.ts";
 
 const SCRIPT_VERSION = 1;
 

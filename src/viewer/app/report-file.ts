@@ -7,13 +7,8 @@ import { READABLE_REPORTS } from "../../base/formats.ts";
 import type { Itf, ItfState, TraceStep } from "../../engine/step/trace.ts";
 import { BLANK_STEP } from "../../engine/step/trace.ts";
 import { countFacts } from "../../report/counts.ts";
-import type {
-  CheckReport,
-  ReportedChange,
-  ReportedFinding,
-  ReportedStep,
-  ReportedViolation,
-} from "../../report/formats/json.ts";
+import type { CheckReport, ReportedFinding, ReportedViolation } from "../../report/formats/json.ts";
+import type { ReportedChange, ReportedStep } from "../../report/formats/json-step.ts";
 import type { ShownTrace, Snapshot } from "../../report/formats/page-data.ts";
 import {
   format,

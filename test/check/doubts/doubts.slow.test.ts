@@ -39,7 +39,7 @@ describe("m.noteIfUnused", () => {
   test("gives a note only for a function that a whole search never calls", async () => {
     expect(await checked({})).not.toHaveProperty("notes");
     const { notes, verdict, exitCode } = await checked({ set: { top: 10 } });
-    expect([verdict, exitCode]).toEqual(["holds", 150]);
+    expect([verdict, exitCode]).toEqual(["in-doubt", 150]);
     expect(notes).toMatchObject([
       {
         kind: "unused",

@@ -7,7 +7,8 @@ import { createRequire } from "node:module";
 import { join, relative } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import manifest from "../../../specs/manifest.ts";
-import type { ReportedStep, ReportedViolation } from "../../../src/report/formats/json.ts";
+import type { ReportedViolation } from "../../../src/report/formats/json.ts";
+import type { ReportedStep } from "../../../src/report/formats/json-step.ts";
 import { ROOT, Scratch } from "../../cli/binary.ts";
 import { sweepOf } from "../../support/full.ts";
 

@@ -3,7 +3,8 @@
 import { FORMATS } from "../../../base/formats.ts";
 import type { Violation, ViolationKind } from "../../../engine/step/trace.ts";
 import type { DoubtFields } from "../../../report/doubts.ts";
-import { type ReportedError, type ReportedStep, reportedStep } from "../../../report/formats/json.ts";
+import type { ReportedError } from "../../../report/formats/json.ts";
+import { type ReportedStep, reportedStep } from "../../../report/formats/json-step.ts";
 import type { RunInfo } from "../../../report/run-info.ts";
 import type { PropertyVerdict, SearchResult } from "../../../search/result.ts";
 
