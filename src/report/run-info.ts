@@ -151,6 +151,10 @@ export interface RunInfo {
   readonly advice?: readonly Advice[];
   /** The spec's own fault parameters that are 0; absent if there are none. */
   readonly faultsOff?: readonly string[];
+  /** Those that are not 0; absent if there are none. */
+  readonly faultsOn?: readonly string[];
+  /** The standard faults that the spec implies and tolerates, and that are off; absent if there are none. */
+  readonly impliedFaults?: readonly string[];
   readonly hasByzantineQuorum?: true;
   readonly declared: DeclaredModel;
   /** The state variables that are networks. Text reports show their changes as sent and received messages. */

@@ -1,6 +1,23 @@
 /** The rows of a check that has searched several sizes of its model. Each row claims only what its own search has shown. */
 import type { Doubt } from "./doubts.ts";
 
+/** What a complete search has shown. */
+export interface RowChecks {
+  /** The properties that hold, and the goals that are reached. */
+  readonly holding: readonly string[];
+  readonly reached: readonly string[];
+  /** Whether deadlocks were checked. */
+  readonly deadlocks: boolean;
+  /** The faults that were on. */
+  readonly faults: readonly string[];
+  /** The sizes of its sets of ids, and its bounds, as in `3 node ids` and `maxTerm=2`. */
+  readonly limits: readonly string[];
+  /** The unchecked claims of the spec on which the row rests. */
+  readonly assumed: readonly string[];
+  /** Whether a bound has cut off some behaviours. */
+  readonly isBounded: boolean;
+}
+
 /** One search of one size. */
 export interface SizeRow {
   /**
@@ -42,7 +59,9 @@ export interface SizeRow {
   readonly isLost?: true;
   /** What the search has left out. Absent for a skipped row. */
   readonly notChecked?: { readonly properties: readonly string[]; readonly deadlocks: boolean };
-  /** The same in words, such as "safety only"; absent if the search has checked everything. */
+  /** Set if the whole size holds. */
+  readonly checks?: RowChecks;
+  /** What a row that holds has checked, such as "safety only"; absent if that is everything. */
   readonly scope?: string;
   /** The command that searches only this size. Absent for a skipped row. */
   readonly command?: string;

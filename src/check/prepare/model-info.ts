@@ -8,6 +8,7 @@ import { capital } from "../../base/text/layout.ts";
 import { type DeclaredModel, dependencyText, type RunInfo } from "../../report/run-info.ts";
 import { assumedOfQuorums, doubtsOfQuorums } from "../../spec/byzantine.ts";
 import { ANY, asAmount } from "../../spec/faults/amounts.ts";
+import { impliedFaults } from "../../spec/faults/implied.ts";
 import { kindOf, mayEndOutage } from "../../spec/faults/kinds.ts";
 import { lacksIgnore } from "../../spec/model/declare-actions.ts";
 import { isTemporal, type PropertyDefinition } from "../../spec/model/definitions.ts";
@@ -46,9 +47,13 @@ export function runInfo(
   const explained = [...model.shortcutMeanings].filter(
     ([name]) => model.shortcutsOn.has(name) || model.simplifications.has(name),
   );
-  const faultsOff = Object.entries(spec.parameters).flatMap(([name, parameter]) =>
-    parameter.type === "integer" && parameter.fault && parameters[name] === 0 ? name : [],
+  const ownFaults = Object.entries(spec.parameters).flatMap(([name, parameter]) =>
+    parameter.type === "integer" && parameter.fault ? name : [],
   );
+  const { faultsOn, faultsOff } = Object.groupBy(ownFaults, (name) =>
+    parameters[name] === 0 ? "faultsOff" : "faultsOn",
+  );
+  const implied = impliedFaults(model).filter((name) => !spec.notTolerated.includes(name));
   return {
     version: packageVersion(),
     spec: spec.name,
@@ -80,7 +85,9 @@ export function runInfo(
     ...(model.shortcutRemedies.size > 0 && {
       shortcutRemedies: Object.fromEntries(model.shortcutRemedies),
     }),
-    ...(faultsOff.length > 0 && { faultsOff }),
+    ...(faultsOff && { faultsOff }),
+    ...(faultsOn && { faultsOn }),
+    ...(implied.length > 0 && { impliedFaults: implied }),
     ...(ofQuorums.length > 0 && { hasByzantineQuorum: true }),
     ...(assumed.length === 0 ? {} : { assumed }),
     ...(notes.length === 0 ? {} : { notes }),

@@ -3,6 +3,7 @@
 import { listed } from "../../base/text/layout.ts";
 import { conclusionOf } from "../../report/conclusion.ts";
 import { storedOf } from "../../report/counts.ts";
+import { checksOf } from "../../report/coverage.ts";
 import { isTemporal } from "../../report/lasso.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SizeRow } from "../../report/sizes.ts";
@@ -34,6 +35,7 @@ export function listedRow(row: EndedRow, asked: CheckedOptions): SizeRow {
     outcome,
     size: sizeOf(row),
     notChecked: { properties, deadlocks },
+    ...(outcome === "holds" && { checks: checksOf(run, result) }),
     ...(scope !== null && { scope }),
     ...(stopOf(row) === "states" && { reachedLimit: true }),
     ...(row.impliedFaults?.length && { impliedFaults: row.impliedFaults }),
