@@ -58,8 +58,8 @@ inputs:
 outputs:
   verdict:
     description: >-
-      "as-expected", "not-run", "weaker", or the verdict of the first check that failed. That verdict is "unexpected" if the check failed
-      because of its counts or its coverage. An unfinished check or an interrupt gives "stopped", if no other check failed. No output is set
+      "as-expected", "not-run", "weaker", or the verdict of the first check that failed. If that check holds, the verdict is
+      "in-doubt" for a doubt, and otherwise "unexpected". An unfinished check or an interrupt gives "stopped", if no other check failed. No output is set
       if dscheck refuses the configuration.
     value: ${{ steps.check.outputs.verdict }}
   states:

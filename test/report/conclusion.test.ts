@@ -303,6 +303,7 @@ test("a pass carries its bounds, its faults, what was not checked and what was a
     }),
   );
   expect(report.conclusion).toEqual({
+    allSizes: expect.objectContaining({ sizeCount: 1, faults: { on: ["crash", "restart"], neverOn: [] } }),
     kind: "holds-within",
     bounds: [BOUND],
     faults: { crash: 1, restart: "any" },

@@ -13,6 +13,7 @@ import type { LibraryFinding, ToleratedStall } from "../../search/methods/simula
 import type { BoundResult, PropertyResult, SearchResult, Verdict } from "../../search/result.ts";
 import { assumptionsOf } from "../assumptions.ts";
 import { conclusionOf, isPassing, type ReportedConclusion } from "../conclusion.ts";
+import { coverageOf, type RowsCoverage } from "../coverage.ts";
 import type { DoubtFields } from "../doubts.ts";
 import { inNotation } from "../notation.ts";
 import type { SummaryLine } from "../outcome.ts";
@@ -93,6 +94,19 @@ export type ReportedVerdict = Verdict | "in-doubt" | "unexpected";
 
 export interface ReportedAdvice extends Pick<Advice, "reason" | "commands"> {}
 
+export interface AllSizes extends RowsCoverage {
+  /** The labels of the sizes that are unfinished or undecided. A property of `inAll` may still fail in them. */
+  readonly openSizes: readonly string[];
+}
+
+export interface CheckConclusion extends ReportedConclusion {
+  /**
+   * What the sizes have covered together. The other fields describe only the reported size. Null if the check has found a
+   * violation or an error, because the sizes that hold then do not make its result.
+   */
+  readonly allSizes: AllSizes | null;
+}
+
 /** The JSON report of a check. */
 export interface CheckReport extends DoubtFields, TlaFiles {
   /** The version of dscheck. */
@@ -121,7 +135,7 @@ export interface CheckReport extends DoubtFields, TlaFiles {
    */
   readonly verdict: ReportedVerdict;
   /** The claim of the check, and its limits. */
-  readonly conclusion: ReportedConclusion;
+  readonly conclusion: CheckConclusion;
   /** The verdict and its limits in words, as in the last lines of the text report. The wording may change between releases. */
   readonly summary: readonly SummaryLine[];
   /** The next steps, the most useful first. The wording of a `reason` may change between releases. */
@@ -267,7 +281,7 @@ export function checkReport(
     actions: run.declared.actions.map(({ name, location }) => ({ name, location })),
     workers: result.workers,
     verdict: reportedVerdict({ run, result }, ending.exitCode === EXIT.ok),
-    conclusion: { kind, bounds, faults, notChecked, assumed },
+    conclusion: { kind, bounds, faults, notChecked, assumed, allSizes: allSizesOf(run, result) },
     summary: summaryOf({ run, result, expected: ending.expected }),
     advice: reportedAdvice(run.advice),
     states: result.states,
@@ -333,6 +347,12 @@ export function checkReport(
     error: ending.error,
     exitCode: ending.exitCode,
   };
+}
+
+function allSizesOf(run: RunInfo, result: SearchResult): AllSizes | null {
+  if (result.failure !== null || result.violations.length > 0) return null;
+  const open = run.sizes?.rows.filter(({ outcome }) => outcome === "unfinished" || outcome === "undecided");
+  return { ...coverageOf(run, result), openSizes: [...new Set(open?.map(({ label }) => label))] };
 }
 
 /** Returns the verdict of a search. It reads as a pass only if the check has passed too. */

@@ -25,7 +25,7 @@ function spec(name: string, ...lines: string[]): string {
 function reportOf(file: string, ...words: string[]): CheckReport {
   const types = words.includes("--types") ? [] : ["--types", "off"];
   const all = [file, "--workers", "1", "--format", "json", ...types, ...words];
-  const { code, stdout } = dscheck(all, scratch.directory);
+  const { code, stdout } = dscheck(all, scratch.directory, { DSCHECK_ONE_MODEL: "0" });
   const report = JSON.parse(stdout) as CheckReport;
   expect(report.exitCode).toBe(code);
   return report;
@@ -66,6 +66,7 @@ test("an undecided property has the steps to its bound", () => {
   const lines = ['m.fair("weak", "Count");', 'm.eventually("Three", (s) => s.get(x) === 3);'];
   const { conclusion, stopped } = reportOf(spec("undecided", ...COUNTER, ...lines), "--set", "limit=2");
   expect(conclusion.kind).toBe("undecided");
+  expect(conclusion.allSizes?.properties.inNone).toEqual(["Three"]);
   expect(stopped?.undecided).toEqual([{ property: "Three", bounds: ["steps"], steps: ["Count", "Count"] }]);
 });
 
@@ -102,4 +103,36 @@ test("the advice of a stopped search has a reason and commands", () => {
     reason: expect.any(String),
     commands: expect.arrayContaining([expect.stringContaining(`dscheck ${file}`)]),
   });
+});
+
+const WORKER = [
+  'const workers = m.scalarset("worker", 1);',
+  'const busy = m.perNode("busy", workers, false, { persistent: false });',
+  'm.action("Work", { w: workers }, (s, { w }) => s.set(busy, w, !s.get(busy, w)).set(x, 1));',
+  SMALL,
+];
+
+test("the conclusion covers all rows, and names a fault that only another row has", () => {
+  const file = spec("rows", ...WORKER);
+  const { conclusion, sizes = [] } = reportOf(file);
+  expect(conclusion.faults).toEqual({});
+  expect(conclusion.allSizes).toMatchObject({
+    sizeCount: sizes.filter(({ outcome }) => outcome === "holds").length,
+    properties: { inAll: ["Small"], inSome: [], inNone: [] },
+    faults: { on: ["restart"], neverOn: [] },
+  });
+  expect(reportOf(file, "--one-model").conclusion.allSizes).toMatchObject({
+    sizeCount: 1,
+    faults: { on: [], neverOn: ["restart"] },
+  });
+});
+
+test("a search that has stopped covers nothing, and a failure has no conclusion over all rows", () => {
+  const file = spec("uncovered", ...COUNTER, SMALL);
+  expect(reportOf(file, "--set", "limit=2", "--max-depth", "1").conclusion.allSizes).toMatchObject({
+    sizeCount: 0,
+    properties: { inAll: [], inSome: [], inNone: ["Small"] },
+    deadlocks: "none",
+  });
+  expect(reportOf(file, "--set", "limit=2").conclusion.allSizes).toBeNull();
 });

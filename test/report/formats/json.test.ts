@@ -1,5 +1,6 @@
 /** The JSON document, field by field as it is promised. */
 import { expect, test } from "vitest";
+import { checksOf } from "../../../src/report/coverage.ts";
 import { errorReport } from "../../../src/report/formats/failed-run.ts";
 import { checkReport } from "../../../src/report/formats/json.ts";
 import { result, run, step, violation, withDoubts } from "../results.ts";
@@ -135,4 +136,29 @@ test("an error has the fields of a run", () => {
   expect(Object.keys(report)).toEqual(
     Object.keys(checkReport(run(), result({ attempts: [] }), ending, false)),
   );
+});
+
+test("the conclusion over all rows names the sizes that are still open, and claims nothing for them", () => {
+  const checks = checksOf(
+    run(),
+    result({ properties: [{ name: "ElectionSafety", kind: "invariant", verdict: "holds" }] }),
+  );
+  const size = { count: 5, unit: "state" } as const;
+  const rows = [
+    { role: "smaller", label: "nodes=2", parameters: {}, outcome: "holds", size, checks },
+    { role: "main", label: "nodes=3", parameters: {}, outcome: "unfinished", size, isReported: true },
+    { role: "larger", label: "nodes=4", parameters: {}, outcome: "skipped" },
+  ] as const;
+  const stopped = result({ stopped: { by: "seconds", message: "stopped", growing: "" } });
+  const { conclusion } = checkReport(
+    run({ sizes: { rows, settled: [], doubts: [] } }),
+    stopped,
+    ending,
+    false,
+  );
+  expect(conclusion.allSizes).toMatchObject({
+    sizeCount: 1,
+    properties: { inAll: ["ElectionSafety"] },
+    openSizes: ["nodes=3"],
+  });
 });
