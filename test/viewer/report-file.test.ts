@@ -3,7 +3,8 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Itf } from "../../src/engine/step/trace.ts";
 import { errorReport } from "../../src/report/formats/failed-run.ts";
-import { changedByPath, checkReport } from "../../src/report/formats/json.ts";
+import { checkReport } from "../../src/report/formats/json.ts";
+import { changedByPath } from "../../src/report/formats/json-step.ts";
 import { ReportFileError, snapshotOfReport, stateAfter } from "../../src/viewer/app/report-file.ts";
 import * as results from "../report/results.ts";
 import { syntheticInput, syntheticTrace, withEnding } from "./synthetic.ts";
@@ -71,7 +72,10 @@ describe("a file that is no report is refused in one line", () => {
     ["[]", "the file is not a report"],
     ['{"dscheck": "1", "overridden": []}', "the file describes a replay"],
     ["null", "the file is not a report"],
-    ['{"dscheck": "1", "violations": [], "schemaVersion": 2}', "the report has schemaVersion 2; expected 1"],
+    [
+      '{"dscheck": "1", "violations": [], "schemaVersion": 3}',
+      "the report has schemaVersion 3; expected 1 or 2",
+    ],
     [
       '{"dscheck": "1", "violations": [], "schemaVersion": 1, "error": null}',
       "an older version of dscheck wrote this report",
@@ -81,7 +85,7 @@ describe("a file that is no report is refused in one line", () => {
   });
 
   test("the report of a run that never began", () => {
-    const error = { code: 150, message: "specs/none.ts does not exist", action: null };
+    const error = { code: 150, message: "specs/none.ts does not exist", action: null, location: null };
     expect(message(JSON.stringify(errorReport("1.2.3", error)))).toContain("specs/none.ts does not exist");
   });
 });

@@ -3,10 +3,12 @@
  * verdicts, counts, and the behaviours that only one version allows. (report/changes.ts compares two states.)
  */
 
+import { FORMATS } from "../../base/formats.ts";
 import type { GivenDoubtPolicy } from "../../check/options/options.ts";
 import { isOfProperty, type TraceStep } from "../../engine/step/trace.ts";
 import type { Doubt, DoubtFields } from "../../report/doubts.ts";
-import { type ReportedError, type ReportedStep, reportedStep } from "../../report/formats/json.ts";
+import type { ReportedError } from "../../report/formats/json.ts";
+import { type ReportedStep, reportedStep } from "../../report/formats/json-step.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { BoundResult, PropertyVerdict, SearchResult, Verdict } from "../../search/result.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
@@ -160,7 +162,7 @@ export function diffReport(input: DiffInput): DiffReport {
   const same = isDifferent ? false : outcomes.includes("undecided") || isStopped ? null : true;
   return {
     dscheck: after.run.version,
-    schemaVersion: 1,
+    schemaVersion: FORMATS.report,
     kind: "diff",
     same,
     old: reportedVersion(before),

@@ -4,7 +4,7 @@
  */
 
 import { UserError, wrongOption } from "../../base/errors.ts";
-import { FORMATS } from "../../base/formats.ts";
+import { FORMATS, READABLE_REPORTS } from "../../base/formats.ts";
 import { packageVersion } from "../../base/os/version.ts";
 import { plural } from "../../base/text/layout.ts";
 import { isFields, matches } from "../../engine/step/pattern.ts";
@@ -12,7 +12,7 @@ import type { ScenarioStep } from "../../engine/step/scenario.ts";
 import type { Itf, ItfState, ValueDifference } from "../../engine/step/trace.ts";
 import { claimOf } from "../../report/claim.ts";
 import { toStandard } from "../../report/formats/itf-trace.ts";
-import { changedByPath, type ReportedChange } from "../../report/formats/json.ts";
+import { changedByPath, type ReportedChange } from "../../report/formats/json-step.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { faultOfMessageFields } from "../../spec/front-end/guesses.ts";
 import { show } from "../../spec/values/show.ts";
@@ -42,9 +42,9 @@ export function readTrace(file: string, document: Fields, violation: string | nu
 }
 
 function fromReport(document: Fields, wanted: string | null): Trace {
-  if (document.schemaVersion !== FORMATS.report)
+  if (!READABLE_REPORTS.includes(document.schemaVersion))
     throw wrongOption(
-      `schemaVersion ${JSON.stringify(document.schemaVersion)} is not supported; this version of dscheck reads schemaVersion ${FORMATS.report}`,
+      `schemaVersion ${JSON.stringify(document.schemaVersion)} is not supported; this version of dscheck reads schemaVersion ${READABLE_REPORTS.join(" or ")}`,
     );
   const { trace: replayed, expected } = document;
   if (replayed !== undefined && wanted !== null)

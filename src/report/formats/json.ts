@@ -1,38 +1,31 @@
 /**
- * The JSON report of a run, which `check()` also returns. While `schemaVersion` is 1, fields may be added but never
+ * The JSON report of a run, which `check()` also returns. Within one `schemaVersion`, fields may be added but never
  * changed. Unless a limit or an interrupt ended the run, only `time`, `memory`, `workers` and `spark` vary between runs.
  *
  * Users read the doc comments of these types in docs/schemas. `npm run test:schemas -- -u` writes those files.
  */
 
+import { EXIT } from "../../base/errors.ts";
 import { FORMATS } from "../../base/formats.ts";
 import type { Suspicion } from "../../engine/objections/objection.ts";
-import {
-  type FairProcess,
-  type Itf,
-  type ItfState,
-  meaningOf,
-  type TraceStep,
-  type Violation,
-} from "../../engine/step/trace.ts";
+import { type FairProcess, meaningOf, type Place, type Violation } from "../../engine/step/trace.ts";
 import type { LibraryFinding, ToleratedStall } from "../../search/methods/simulation-result.ts";
 import type { BoundResult, PropertyResult, SearchResult, Verdict } from "../../search/result.ts";
 import { assumptionsOf } from "../assumptions.ts";
-import {
-  changesByPosition,
-  changesOf,
-  isSetChange,
-  type ListChanges,
-  listChangesIn,
-  type StateChange,
-} from "../changes.ts";
-import { conclusionOf, type ReportedConclusion } from "../conclusion.ts";
+import { conclusionOf, isPassing, type ReportedConclusion } from "../conclusion.ts";
+import { coverageOf, type RowsCoverage } from "../coverage.ts";
 import type { DoubtFields } from "../doubts.ts";
-import { type Warning, warningsOf } from "../doubts-of-check.ts";
-import type { MESSAGE_WORDS } from "../itf.ts";
 import { inNotation } from "../notation.ts";
 import type { SummaryLine } from "../outcome.ts";
-import type { AddedProperty, DeclaredModel, Expected, FaultScope, RunInfo, TlaFiles } from "../run-info.ts";
+import type {
+  AddedProperty,
+  Advice,
+  DeclaredModel,
+  Expected,
+  FaultScope,
+  RunInfo,
+  TlaFiles,
+} from "../run-info.ts";
 import type { Shortcuts } from "../shortcuts.ts";
 import type { SizeRow } from "../sizes.ts";
 import { storyOf } from "../story.ts";
@@ -40,31 +33,11 @@ import { violatedBy } from "../text/findings.ts";
 import { headline } from "../text/headline.ts";
 import { summaryOf } from "../text/summary.ts";
 import type { TypeCheck } from "../type-check.ts";
+import { type ReportedStep, reportedStep } from "./json-step.ts";
 import { scenarioFile } from "./scenario.ts";
 
 // The generator of docs/schemas needs the explicit type.
-export const SCHEMA_VERSION: 1 = FORMATS.report;
-
-/** A changed value, or the members that a set gained and lost. `before` or `after` is absent if there was no value. */
-export type ReportedChange =
-  | { readonly before?: Itf; readonly after?: Itf }
-  | { readonly added: readonly Itf[]; readonly removed: readonly Itf[] };
-
-/** A step of a trace. Step 0, the initial state, lacks the fields that describe an action. */
-export interface ReportedStep
-  extends Pick<TraceStep, "step" | "action" | "alias" | "innerAction">,
-    Partial<
-      Pick<TraceStep, "arguments" | "fault" | "relevant" | "operations" | (typeof MESSAGE_WORDS)[number]>
-    > {
-  /** The kind of fault; absent if the step is not a fault. */
-  readonly faultKind?: string;
-  /** The changes by path, such as `server[n1].log[2]`. Lists are compared by position. Absent at step 0. */
-  readonly changed?: Readonly<Record<string, ReportedChange>>;
-  /** The items that were inserted into or removed from lists. `changed` also lists the items that merely shifted. */
-  readonly lists?: ListChanges;
-  /** Present at the first and the last step; at every step with `fullStates` or for a TLA+ spec. */
-  readonly state?: ItfState;
-}
+export const SCHEMA_VERSION: 2 = FORMATS.report;
 
 /** The fields that describe a failure, in the reports of both checks and replays. */
 export type FailureFields = "property" | "question" | "instance" | "message" | "location" | "reads";
@@ -113,15 +86,35 @@ export interface ReportedError {
   readonly message: string;
   /** The action that failed, if any. */
   readonly action: string | null;
+  /** The place of the mistake in a source file; null if it has none, like a wrong option. */
+  readonly location: Place | null;
   /** Set if a check for any number of rounds has neither proved nor refuted a property. */
   readonly suspicion?: Suspicion;
+}
+
+/** A search that holds is `in-doubt` if a doubt fails the check, and `unexpected` if another result was expected. */
+export type ReportedVerdict = Verdict | "in-doubt" | "unexpected";
+
+export interface ReportedAdvice extends Pick<Advice, "reason" | "commands"> {}
+
+export interface AllSizes extends RowsCoverage {
+  /** The labels of the sizes that are unfinished or undecided. A property of `inAll` may still fail in them. */
+  readonly openSizes: readonly string[];
+}
+
+export interface CheckConclusion extends ReportedConclusion {
+  /**
+   * What the sizes have covered together. The other fields describe only the reported size. Null if the check has found a
+   * violation or an error, because the sizes that hold then do not make its result.
+   */
+  readonly allSizes: AllSizes | null;
 }
 
 /** The JSON report of a check. */
 export interface CheckReport extends DoubtFields, TlaFiles {
   /** The version of dscheck. */
   readonly dscheck: string;
-  /** While this is 1, fields may be added, but never change. */
+  /** Within one version, fields may be added, but never change. */
   readonly schemaVersion: typeof SCHEMA_VERSION;
   /** The spec's name; null if the spec could not be loaded. */
   readonly spec: string | null;
@@ -135,20 +128,21 @@ export interface CheckReport extends DoubtFields, TlaFiles {
   readonly symmetry: readonly string[];
   /** The model's ids and variables, for interpreting its states; null if the spec could not be loaded. */
   readonly model: Pick<DeclaredModel, "idSets" | "variables" | "notation" | "library"> | null;
+  /** The places at which the actions are declared. */
+  readonly actions: readonly { readonly name: string; readonly location: Place | null }[];
   /** The number of worker threads. */
   readonly workers: number;
   /**
-   * `holds-within` means within the bounds. `stopped` means no verdict, also after a simulation that found nothing. For
-   * `failed`, see `error`.
+   * It is `holds` or `holds-within` only if `exitCode` is 0. `holds-within` means within the bounds. `stopped` means no
+   * verdict, also after a simulation that found nothing. For `failed` and `in-doubt`, see `error`.
    */
-  readonly verdict: Verdict;
-  /** The claim of the check, and its limits. Absent only in reports of 0.7.0 and earlier. */
-  readonly conclusion?: ReportedConclusion;
-  /**
-   * The verdict and its limits in words, as in the last lines of the text report. The wording may change between
-   * releases. Absent only in reports of 0.10.0 and earlier.
-   */
-  readonly summary?: readonly SummaryLine[];
+  readonly verdict: ReportedVerdict;
+  /** The claim of the check, and its limits. */
+  readonly conclusion: CheckConclusion;
+  /** The verdict and its limits in words, as in the last lines of the text report. The wording may change between releases. */
+  readonly summary: readonly SummaryLine[];
+  /** The next steps, the most useful first. The wording of a `reason` may change between releases. */
+  readonly advice: readonly ReportedAdvice[];
   /**
    * `generated` counts states with repetitions, `distinct` counts different states, and `queued` those that were not
    * expanded. `boundTerminal` counts the states that have no successor because of a bound. `depth` counts steps.
@@ -224,8 +218,6 @@ export interface CheckReport extends DoubtFields, TlaFiles {
    * `StateDeque`, the search was depth-first: traces, `depth` and `levels` follow paths that need not be shortest.
    */
   readonly inOrder?: string;
-  /** Repeats those `notes` that have one of these kinds. */
-  readonly warnings: readonly Warning[];
   /** The result of the type check; absent if it is off, or the spec is not TypeScript. */
   readonly types?: TypeCheck;
   /** The limit or interrupt that ended the run without a verdict, or null. */
@@ -264,13 +256,15 @@ export interface ExitStatus {
   readonly expected: Expected | null;
 }
 
+type Searched = { readonly run: RunInfo; readonly result: SearchResult };
+
 export function checkReport(
   run: RunInfo,
   result: SearchResult,
   ending: ExitStatus,
   fullStates: boolean,
 ): CheckReport {
-  const { verdict, kind, bounds, faults, notChecked, assumed } = conclusionOf(run, result);
+  const { kind, bounds, faults, notChecked, assumed } = conclusionOf(run, result);
   const allAssumed = assumptionsOf(run, result);
   return {
     dscheck: run.version,
@@ -287,10 +281,12 @@ export function checkReport(
       ...(run.declared.notation && { notation: run.declared.notation }),
       ...(run.declared.library && { library: run.declared.library }),
     },
+    actions: run.declared.actions.map(({ name, location }) => ({ name, location })),
     workers: result.workers,
-    verdict,
-    conclusion: { kind, bounds, faults, notChecked, assumed },
+    verdict: reportedVerdict({ run, result }, ending.exitCode === EXIT.ok),
+    conclusion: { kind, bounds, faults, notChecked, assumed, allSizes: allSizesOf(run, result) },
     summary: summaryOf({ run, result, expected: ending.expected }),
+    advice: reportedAdvice(run.advice),
     states: result.states,
     ...(result.excused === undefined ? {} : { excused: result.excused }),
     ...(run.sizes && { sizes: run.sizes.rows }),
@@ -328,7 +324,6 @@ export function checkReport(
     ...(result.spark && { spark: result.spark }),
     secondOpinion: result.crossCheck ?? null,
     ...(result.inOrder === undefined ? {} : { inOrder: result.inOrder }),
-    warnings: warningsOf(run),
     ...run.doubts,
     stopped: result.stopped,
     ...(result.sampled === undefined ? {} : { sampled: result.sampled }),
@@ -357,17 +352,34 @@ export function checkReport(
   };
 }
 
+function allSizesOf(run: RunInfo, result: SearchResult): AllSizes | null {
+  if (result.failure !== null || result.violations.length > 0) return null;
+  const open = run.sizes?.rows.filter(({ outcome }) => outcome === "unfinished" || outcome === "undecided");
+  return { ...coverageOf(run, result), openSizes: [...new Set(open?.map(({ label }) => label))] };
+}
+
+/** Returns the verdict of a search. It reads as a pass only if the check has passed too. */
+export function reportedVerdict({ run, result }: Searched, hasPassed: boolean): ReportedVerdict {
+  const { verdict, kind } = conclusionOf(run, result);
+  if (hasPassed || !isPassing(verdict)) return verdict;
+  return kind === "in-doubt" ? kind : "unexpected";
+}
+
+export function reportedAdvice(advice: readonly Advice[] = []): ReportedAdvice[] {
+  return advice.map(({ reason, commands }) => ({ reason, commands }));
+}
+
 /** Brings a report up to date, after the doubts of its run were judged. */
 export function withEnding(
   { notes: _notes, hiddenNotes: _hidden, unmatchedNotes: _unmatched, ...report }: CheckReport,
-  { run, result }: { readonly run: RunInfo; readonly result: SearchResult },
+  { run, result }: Searched,
   ending: ExitStatus,
 ): CheckReport {
   return {
     ...report,
-    ...(report.conclusion && { conclusion: { ...report.conclusion, kind: conclusionOf(run, result).kind } }),
+    verdict: reportedVerdict({ run, result }, ending.exitCode === EXIT.ok),
+    conclusion: { ...report.conclusion, kind: conclusionOf(run, result).kind },
     summary: summaryOf({ run, result, expected: ending.expected }),
-    warnings: warningsOf(run),
     ...run.doubts,
     ...(run.types && { types: run.types }),
     ...ending,
@@ -411,57 +423,6 @@ function reportedViolation(violation: Violation, run: RunInfo, fullStates: boole
     ...(violation.causes === undefined ? {} : { causes: violation.causes }),
     ...(comparison && "step" in comparison && { differsAt: comparison.step }),
   };
-}
-
-export function reportedStep(
-  trace: readonly TraceStep[],
-  step: TraceStep,
-  at: number,
-  networks: readonly string[],
-  fullStates: boolean,
-): ReportedStep {
-  const isWhole = fullStates || at === 0 || at === trace.length - 1;
-  const state = { ...(isWhole && { state: step.state }), ...(step.alias && { alias: step.alias }) };
-  if (at === 0) return { step: step.step, action: step.action, relevant: step.relevant, ...state };
-  const lists = listChangesIn(inNotation(null, () => changesOf(trace[at - 1].state, step.state, networks)));
-  return {
-    step: step.step,
-    action: step.action,
-    ...(step.innerAction && { innerAction: step.innerAction }),
-    arguments: step.arguments,
-    fault: step.fault,
-    ...(step.faultKind === undefined ? {} : { faultKind: step.faultKind }),
-    relevant: step.relevant,
-    sent: step.sent,
-    received: step.received,
-    discarded: step.discarded,
-    lost: step.lost,
-    doubled: step.doubled,
-    ...(step.operations && { operations: step.operations }),
-    changed: changedByPath(trace[at - 1].state, step.state, networks),
-    ...(Object.keys(lists).length === 0 ? {} : { lists }),
-    ...state,
-  };
-}
-
-export function changedByPath(
-  before: ItfState,
-  after: ItfState,
-  networks: readonly string[],
-): Record<string, ReportedChange> {
-  return byPath(inNotation(null, () => changesByPosition(before, after, networks)));
-}
-
-export function byPath(changes: readonly StateChange[]): Record<string, ReportedChange> {
-  const changed: Record<string, ReportedChange> = {};
-  for (const change of changes)
-    changed[change.path] = isSetChange(change)
-      ? { added: change.added, removed: change.removed }
-      : {
-          ...(change.before === undefined ? {} : { before: change.before }),
-          ...(change.after === undefined ? {} : { after: change.after }),
-        };
-  return changed;
 }
 
 export function timeOf({ seconds, searchSeconds }: SearchResult): CheckReport["time"] {

@@ -1,15 +1,10 @@
-/** The JSON report of a replay, which `replay()` also returns. While `schemaVersion` is 1, fields are only added. */
+/** The JSON report of a replay, which `replay()` also returns. Within one `schemaVersion`, fields are only added. */
 import type { StepDifference, TraceStep, Violation, ViolationKind } from "../../engine/step/trace.ts";
 import type { DoubtFields } from "../doubts.ts";
 import type { Expected, RunInfo, TlaFiles } from "../run-info.ts";
 import { effectRows } from "../text/trace-text.ts";
-import {
-  type FailureFields,
-  type ReportedError,
-  type ReportedStep,
-  reportedStep,
-  type SCHEMA_VERSION,
-} from "./json.ts";
+import type { FailureFields, ReportedError, SCHEMA_VERSION } from "./json.ts";
+import { type ReportedStep, reportedStep } from "./json-step.ts";
 
 /** One step in the result of `replay`. */
 export interface ReplayedStep extends ReportedStep {
@@ -44,7 +39,7 @@ export interface Override {
 export interface ReplayReport extends TlaFiles, DoubtFields {
   /** The version of dscheck. */
   readonly dscheck: string;
-  /** While this is 1, fields may be added, but never change. */
+  /** Within one version, fields may be added, but never change. */
   readonly schemaVersion: typeof SCHEMA_VERSION;
   /** The spec's name. */
   readonly spec: string;
