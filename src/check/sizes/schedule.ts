@@ -80,9 +80,11 @@ function reportedRow(runner: RowRunner, rows: readonly EndedRow[]): SearchedRow 
   const isAlone = rows.length === 1 && sizes.doubts.length === 0 && runner.asked.sizes === "one";
   if (isAlone) return deciding;
   const result = isPass ? passOfAll(runner, rows, deciding.result) : withShortage(runner, deciding);
-  // The command of the main size alone would pass.
-  const command =
-    isPass && runner.shortage ? commandFor(deciding.run.file, runner.asked, true) : deciding.run.command;
+  // A pass is a claim about all rows, so the command of one row would not repeat it.
+  const isOfAllRows = isPass && (runner.asked.sizes === "several" || runner.shortage !== null);
+  const command = isOfAllRows
+    ? commandFor(deciding.run.file, runner.asked, runner.shortage !== null)
+    : deciding.run.command;
   return { ...deciding, run: { ...deciding.run, sizes, command }, result };
 }
 

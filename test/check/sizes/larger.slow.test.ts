@@ -13,7 +13,14 @@ test("bounds rise before ids, each row has its own count, and the report describ
   expect(rows).toEqual(["holds nodes=3", "nothing-found nodes=3, steps=3", "nothing-found nodes=4"]);
   expect(report.sizes!.map(({ size }) => size!.count)).toEqual([12, 16, 15]);
   expect([code, report.states.distinct, report.parameters.steps]).toEqual([0, 12, 2]);
-  expect(report.command).toBe("npx dscheck sized.ts --one-model");
+});
+
+test("the command of a pass searches all its rows again, and each row has the command for its own size", () => {
+  writeSpec();
+  const { report, rows } = rowsOf("--set", "bug=true");
+  expect(report.command).toBe("npx dscheck sized.ts --set bug=true");
+  expect(rows).toHaveLength(3);
+  expect(report.sizes![0].command).toBe("npx dscheck sized.ts --set bug=true --one-model");
 });
 
 test("a violation in a larger size fails the command, and its command and its entry for checks repeat it", () => {
