@@ -56,6 +56,11 @@ export function leadOf(summary: readonly SummaryLine[]): string {
   return label === "Verdict" ? text[0] : `${label} ${text[0]}`;
 }
 
+/** Returns the lines without one that would only repeat the heading. Any other line stays whole, to fit its label. */
+export function withoutRepetition(summary: readonly SummaryLine[], heading: string): SummaryLine[] {
+  return summary.filter(({ text }) => text.some((one) => one !== heading));
+}
+
 /** Returns the lines without a paragraph that the reader has already seen as a heading. */
 export function withoutParagraph(summary: readonly SummaryLine[], paragraph: string): SummaryLine[] {
   return summary

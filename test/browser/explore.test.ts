@@ -1,7 +1,8 @@
 /** `dscheck explore` as somebody uses it: steps picked by key and mouse, back and forward, a violation, a link. */
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import { dscheck, Scratch } from "../cli/binary.ts";
+import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
 import type { Browser, Page } from "../tools/playwright.ts";
 import { AXE } from "../tools/playwright.ts";
 import { explore, type Running } from "../viewer/explore/running.ts";
@@ -79,6 +80,14 @@ export default defineSpec({ name: "two", model(m) {
   m.invariant("YIsNotTwo", (s) => s.get(y) !== 2);
 } });`;
 
+const LOOP = `import { defineSpec } from "dscheck";
+export default defineSpec({ name: "loop", model(m) {
+  const x = m.cell("x", 0);
+  m.action("Flip", (s) => s.set(x, 1 - s.get(x)));
+  m.fair("weak", "Flip");
+  m.eventually("Ends", (s) => s.get(x) === 2);
+} });`;
+
 describe("picking steps", () => {
   test("number keys and the mouse take a step, and Backspace undoes it", async () => {
     const page = await open(dieHard.url);
@@ -108,6 +117,16 @@ describe("picking steps", () => {
     await page.goForward();
     await atStep(page, 2);
     expect(page.url()).toMatch(/#0\.1\.5-[0-9a-f]{8}$/);
+  });
+
+  test("keys that come faster than the server's answers all count, in their order", async () => {
+    const page = await open(dieHard.url);
+    const answering = Promise.withResolvers<void>();
+    await page.route(/api\/state/, (route) => answering.promise.then(() => route.continue()));
+    for (const key of ["1", "1", "Backspace", "2", "3", "4", "1"]) await page.keyboard.press(key);
+    answering.resolve();
+    await atStep(page, 5);
+    expect(page.url()).toContain("#0.0.1.2.3.0-");
   });
 
   test("a double click takes one step", async () => {
@@ -224,6 +243,22 @@ describe("a violation", { tags: "costly" }, () => {
     await running.end();
   });
 
+  test("of a temporal property has its loop, also after a reload", async () => {
+    const running = await explore([scratch.write("loop.ts", LOOP), "--workers", "1"]);
+    const page = await open(running.url);
+    await page.getByRole("button", { name: "Search for violations" }).click();
+    await page.getByRole("button", { name: "Ends, 2 steps" }).click();
+    await atStep(page, 2);
+    await page.reload();
+    await page.getByText("Why this behaviour is fair").waitFor();
+    expect(await page.locator(".title").innerText()).toMatch(
+      /Ends is violated: steps 1 and 2 can repeat forever \(.*loop\.ts:6\)/,
+    );
+    expect(await page.locator(".ending").innerText()).toContain("repeats forever");
+    await closePages();
+    await running.end();
+  });
+
   test("is not searched for by an arrow key on the list of properties", async () => {
     const page = await open(dieHard.url);
     const list = page.getByRole("combobox", { name: "Property" });
@@ -278,6 +313,23 @@ describe("sharing a path", { tags: "costly" }, () => {
     await running.end();
   });
 
+  test("the selected step stays after a reload, and the link of a step opens it in another tab", async () => {
+    const page = await open(`${dieHard.url}#0.1.5.2.5.1.5`);
+    await page.locator("#step-3").click();
+    await page.waitForURL(/@3$/);
+    await page.reload();
+    await page.getByText("You are viewing step 3").waitFor();
+    await page.locator(".why").getByRole("link", { name: "step 6" }).click();
+    await atStep(page, 6);
+    await page.locator("#step-5").click();
+    const link = await page.locator(".why").getByRole("link").getAttribute("href");
+    const other = await open(dieHard.url + link);
+    await atStep(other, 6);
+    await other.goto(`${dieHard.url}#0.1.5.2@1`);
+    await other.locator(".count", { hasText: "step 1 of 3" }).waitFor();
+    expect(await other.locator(".explore-line.warn, .live .message").count()).toBe(0);
+  });
+
   test("a link that does not fit says so and goes as far as it can", async () => {
     const page = await open(`${dieHard.url}#0.1.77`);
     await atStep(page, 1);
@@ -295,6 +347,8 @@ describe("sharing a path", { tags: "costly" }, () => {
     ]);
     const file = join(scratch.directory, download.suggestedFilename());
     await download.saveAs(file);
+    await page.getByText(/Move die-hard-6-steps.yaml to .*, because it has a relative path/).waitFor();
+    scratch.write(DIE_HARD, readFileSync(join(ROOT, DIE_HARD)));
     const replayed = dscheck(["replay", file]);
     expect([replayed.code, replayed.stderr]).toEqual([0, ""]);
     expect(replayed.stdout).toContain("BigIsNot4");
@@ -328,6 +382,28 @@ describe("changes while the page is open", { tags: "costly" }, () => {
     await closePages();
     await running.end();
   });
+
+  test.each(["polls", "takes a step"])(
+    "another tab keeps its steps if it first %s after a reload",
+    async (does) => {
+      const running = await explore([scratch.write("counter.ts", counter(9))]);
+      const [page, other] = [await open(running.url), await open(`${running.url}#0.0.0`)];
+      // A hidden tab does not poll.
+      if (does !== "polls")
+        await other.evaluate('Object.defineProperty(document, "visibilityState", { value: "hidden" })');
+      const first = 'm.action("Jump", (s) => s.set(value, 7));';
+      scratch.write("counter.ts", counter(9).replace('m.action("Add"', `${first} $&`));
+      await page.getByRole("button", { name: "Reload the spec" }).click();
+      await page.getByText("The spec was reloaded.").waitFor();
+      if (does !== "polls") await other.keyboard.press("1");
+      await other.getByText("The spec was reloaded in another tab.").waitFor();
+      expect(await other.locator(".row-action").allTextContents()).toEqual(["initial state", "Add", "Add"]);
+      await closePages();
+      await running.end();
+      // The browser itself says which requests were refused.
+      said = said.filter((text) => !text.includes("status of 410"));
+    },
+  );
 
   test("a server that has ended is noticed, and a download says that it failed", async () => {
     const running = await explore([DIE_HARD]);

@@ -5,7 +5,7 @@ import type { TraceStep } from "../../src/engine/step/trace.ts";
 import type { FaultKind } from "../../src/spec/faults/kinds.ts";
 import { type Diagram, downRows, rowOf, shownSteps } from "../../src/viewer/app/diagram/diagram.ts";
 import * as results from "../report/results.ts";
-import { diagram, holding, message, START, sending } from "./by-hand.ts";
+import { diagram, FAILURE, holding, message, START, sending } from "./by-hand.ts";
 import { syntheticTrace } from "./synthetic.ts";
 
 const ping = message("Ping", "n1", "n2");
@@ -64,6 +64,12 @@ test("hiding a node hides the steps that concern it alone; the first and the las
   expect(hidden.length).toBeGreaterThan(0);
   expect(hidden.every((at) => concern(at).join() === "n1")).toBe(true);
   expect([shown[0], shown.at(-1)]).toEqual([0, trace.length - 1]);
+});
+
+test("the key steps of a lasso include its whole loop", () => {
+  const trace = syntheticTrace(8, 3).map((step) => ({ ...step, relevant: step.step === 2 }));
+  const drawn = diagram(trace, { ...FAILURE, kind: "temporal", ending: { loopTo: 4, fair: [] } });
+  expect(shownSteps(trace, drawn, { hiddenLanes: new Set(), causeOnly: true })).toEqual([0, 2, 5, 6, 7, 8]);
 });
 
 test("the row of a hidden position lies between those around it", () => {

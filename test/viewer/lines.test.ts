@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import type { TraceStep } from "../../src/engine/step/trace.ts";
 import { rowOf } from "../../src/viewer/app/diagram/diagram.ts";
 import { linesOf, type MessageLine } from "../../src/viewer/app/diagram/lines.ts";
+import { courseOf, placesOf, ROW } from "../../src/viewer/app/diagram/places.ts";
 import * as results from "../report/results.ts";
 import { diagram, holding, message, NODES, START, SUBJECT, sending } from "./by-hand.ts";
 import { declared, nodeNames, syntheticTrace } from "./synthetic.ts";
@@ -35,6 +36,18 @@ describe("where a message goes", () => {
   test("one that is lost ends in the row of its loss", () => {
     const lose = results.step(2, "Lose(n1->n2)", holding([]), { fault: true, received: [ping] });
     expect(told([START, sending([ping]), lose])).toEqual(["Ping lost 0@1 -> 1@2"]);
+  });
+
+  test.each([
+    ["n1", "n2", 100],
+    ["n1", "n3", 200],
+    ["n3", "n1", 100],
+  ])("the cross of one that is lost from %s to %s lies in the gap before its receiver", (from, to, x) => {
+    const lost = message("Ping", from, to);
+    const lose = results.step(2, "Lose", holding([]), { fault: true, lost: [lost] });
+    const [line] = lines([START, sending([lost]), lose]);
+    // The lanes are at 50, 150 and 250.
+    expect(courseOf(line, line.branches[0], placesOf([line], 3, 100, ROW)).last).toBe(x);
   });
 
   test("one that its receiver throws away unread ends there, and is not lost", () => {

@@ -1,8 +1,8 @@
 /** Loads a spec for `explore` and `repl`, with its session, its background search and the export of scenarios. */
 
-import { resolve } from "node:path";
 import { wrongOption } from "../../base/errors.ts";
 import { shellCommand } from "../../base/os/shell.ts";
+import { specFrom } from "../../check/command-line/report-files.ts";
 import { loadSpec } from "../../check/load/load-spec.ts";
 import { declaredInSource, sourcePlace } from "../../check/load/source-map.ts";
 import { optionWords, parameterWords } from "../../check/options/option-words.ts";
@@ -74,17 +74,16 @@ export async function loadLiveModel(
     const declared = declaredInSource(info.declared, loaded.bundle);
     useNotation(declared);
     const words = [
-      command,
       loaded.file,
       ...parameterWords(withModelOf(options, parameters).parameters),
       ...optionWords(options.files),
     ];
-    const run = { ...info, declared, command: shellCommand(words) };
+    const run = { ...info, declared, command: shellCommand([command, ...words]) };
     const search = backgroundSearch(
       session,
       { moduleUrl: loaded.bundle.url, parameters },
       { ...options.search, plan: { ...options.search.plan, ignoreOff: model.ignoreOff } },
-      run,
+      { ...run, command: shellCommand(words) },
     );
     return {
       spec: loaded.spec,
@@ -93,11 +92,12 @@ export async function loadLiveModel(
       session,
       search,
       isOutdated: () => hasChanged() || search.ignoreOffWanted().length > 0,
-      scenario: async (path) => ({
-        name: `${run.spec.replaceAll(/[^\w.-]+/g, "-")}-${Math.max(0, path.length - 1)}-steps.yaml`,
-        // The browser may save the scenario anywhere, so the scenario refers to the spec by its absolute path.
-        text: await scenario(run, session, path, resolve(run.file)),
-      }),
+      scenario: async (path) => {
+        const name = `${run.spec.replaceAll(/[^\w.-]+/g, "-")}-${Math.max(0, path.length - 1)}-steps.yaml`;
+        // With an absolute path, a copy of the project would replay the spec of the original.
+        const text = await scenario(run, session, path, specFrom({ run })(name));
+        return { name, text, directory: process.cwd() };
+      },
       scenarioWith: (path, spec) => scenario(run, session, path, spec),
       [Symbol.dispose]: loaded[Symbol.dispose],
     };
@@ -124,7 +124,7 @@ export function linkedPath(text: string, { run, session }: Pick<LiveModel, "run"
     throw wrongOption(
       `--at ${text}: this path now leads to a different state of ${run.spec}; the link was made with another version of the spec or with other parameters`,
     );
-  return { path, digest };
+  return { ...link, path, digest };
 }
 
 /** Formats `path` as a scenario. If a property first fails in the last state, the scenario's `expect` names it. */

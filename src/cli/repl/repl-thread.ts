@@ -102,7 +102,7 @@ function use(loaded: LoadedModel, path: ChoiceSequence): ReplOpening {
 export async function reload(path: ChoiceSequence): Promise<{ opened: ReplOpening; remark: string | null }> {
   const old = model!;
   const next = await loadLiveModel(old.run.file, options!, "repl");
-  const carried = old.session.carriedOver(path, next.session);
+  const carried = next.session.carriedOver(old.session.describe(path, path.length).taken);
   return { opened: use(next, carried.path), remark: carried.told };
 }
 

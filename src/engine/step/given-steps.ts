@@ -1,4 +1,5 @@
 /** Reconstructs the steps of `m.startAfter` that lead to the first state of a trace, so that the viewer can draw them. */
+import { stepChoice } from "./choice.ts";
 import type { Parts, Stepper, Successor } from "./stepper.ts";
 import { BLANK_STEP, type TraceStep } from "./trace.ts";
 import { actionStep, enabledIn } from "./trace-step.ts";
@@ -13,6 +14,7 @@ export function givenBefore(stepper: Stepper, start: Parts): Pick<TraceStep, "gi
     step: at - path.length,
     state: stepper.stateOf(parts),
     enabled: enabledIn(stepper, parts),
+    choice: at === 0 ? null : stepChoice(stepper, path[at - 1]),
   }));
   return { given };
 }

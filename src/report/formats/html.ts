@@ -105,6 +105,7 @@ function snapshotOf(input: ReportInput): Snapshot {
   return {
     subject: {
       ...{ version, spec, file, parameters, command, declared, networks, budgets, meanings },
+      ...(run.atDefault && { atDefault: run.atDefault }),
       verdict: outcomeOf(input),
       summary,
       facts: input.replay === undefined ? factsOfSearch(input) : [],

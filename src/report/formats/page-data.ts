@@ -7,12 +7,16 @@ import type { RunInfo } from "../run-info.ts";
 /** The fields of a run that a page shows. */
 export type ShownRun = Pick<
   RunInfo,
-  "version" | "spec" | "file" | "parameters" | "command" | "declared" | "networks" | "budgets" | "meanings"
->;
-
-export type FailureNow = Pick<
-  Violation,
-  "kind" | "property" | "instance" | "message" | "explanation" | "reads" | "location"
+  | "version"
+  | "spec"
+  | "file"
+  | "parameters"
+  | "command"
+  | "declared"
+  | "networks"
+  | "budgets"
+  | "meanings"
+  | "atDefault"
 >;
 
 /** The data of the page header: the spec that was checked, and the command that repeats the run. */
@@ -26,7 +30,11 @@ export type PageHeader = ShownRun & {
 };
 
 /** The violation at the end of a trace. */
-export interface ShownFailure extends FailureNow, Pick<Violation, "ending"> {
+export interface ShownFailure
+  extends Pick<
+    Violation,
+    "kind" | "property" | "instance" | "message" | "explanation" | "reads" | "location" | "ending"
+  > {
   /** Sentences that explain the failure; see report/story.ts. Absent if the causes were not computed. */
   readonly story?: readonly string[];
   /** The earlier changes that a later step or the failure depended on. Absent if the causes were not computed. */
@@ -61,4 +69,6 @@ export interface Snapshot {
   /** Never empty. A live source has exactly one trace. */
   readonly traces: readonly ShownTrace[];
   readonly opened?: OpenedRun;
+  /** Only on a live page: the text that names the path in a URL. */
+  readonly pathLink?: string;
 }

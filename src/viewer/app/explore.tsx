@@ -2,6 +2,7 @@
 
 import "./map-methods.ts";
 import { render } from "preact";
+import { followLiveAddress } from "./follow-address.ts";
 import { AskError, type LiveSource, openLiveSource } from "./live.ts";
 import { start } from "./page/app.tsx";
 import { ExploreBar } from "./page/explore-bar.tsx";
@@ -20,9 +21,10 @@ async function open(): Promise<void> {
   bar.id = "explore-bar";
   root.before(bar);
   try {
+    const address = location.hash;
     const source = await openLiveSource();
-    addEventListener("popstate", () => source.followAddress());
     const ui = new UiState(source.snapshot, null);
+    followLiveAddress(ui, source, address);
     start(ui, root, [...KEYS, ...liveKeys(source)], <LivePanel ui={ui} source={source} />);
     render(<ExploreBar source={source} />, bar);
     poll(source);

@@ -1,7 +1,9 @@
-/** Keeps the URL fragment of a report page and the shown run and step in sync, in both directions. */
+/** Keeps the URL fragment of a page and the shown run and step in sync, in both directions. */
 
 import { effect } from "@preact/signals";
-import { addressOf, carriedIn, fileIn, targetOf } from "./link.ts";
+import { parseLink } from "../explore/api.ts";
+import { carriedIn, fileIn, targetOf } from "./link.ts";
+import type { LiveSource } from "./live.ts";
 import type { ReportSource } from "./report-source.ts";
 import type { UiState } from "./ui-state.ts";
 
@@ -13,8 +15,7 @@ export async function followAddress(ui: UiState, source: ReportSource): Promise<
   let timer: ReturnType<typeof setTimeout> | undefined;
   await show(location.hash);
   effect(() => {
-    const target = { trace: ui.traceAt.value, step: Math.max(0, ui.position.value) - ui.origin.value };
-    const address = addressOf(target, ui.snapshot.value.opened);
+    const address = ui.addressAt(ui.position.value);
     clearTimeout(timer);
     timer = setTimeout(() => {
       if (location.hash !== address) history.replaceState(null, "", address);
@@ -36,5 +37,30 @@ export async function followAddress(ui: UiState, source: ReportSource): Promise<
       if (source.snapshot.peek().opened?.error !== undefined) return;
     }
     ui.open(targetOf(address));
+  }
+}
+
+/** The source keeps the path in the URL. This adds the selected step. `first` is the fragment with which the page opened. */
+export function followLiveAddress(ui: UiState, source: LiveSource, first: string): void {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  selectStepOf(first);
+  effect(() => {
+    const address = ui.addressAt(ui.position.value);
+    clearTimeout(timer);
+    timer = setTimeout(() => {
+      // The URL may already have another path, which the source is loading.
+      const link = parseLink(location.hash.slice(1));
+      if (link !== null && source.isShown(link)) history.replaceState(history.state, "", address);
+    }, DEBOUNCE_MS);
+  });
+  addEventListener("popstate", async () => {
+    const address = location.hash;
+    await source.followAddress();
+    selectStepOf(address);
+  });
+
+  function selectStepOf(address: string): void {
+    const link = parseLink(address.slice(1));
+    if (link !== null) ui.select(link.step ?? Number.POSITIVE_INFINITY);
   }
 }

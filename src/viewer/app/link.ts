@@ -2,7 +2,8 @@
  * Reads and writes the URL fragment of a report. `#v=1&s=12` is step 12 of the first trace. `&t=` embeds a trace, and
  * `&f=` names a report file that the user has opened.
  */
-import type { OpenedRun } from "../../report/formats/page-data.ts";
+import type { OpenedRun, Snapshot } from "../../report/formats/page-data.ts";
+import { linkText, parseLink } from "../explore/api.ts";
 
 export interface LinkTarget {
   /** Position in the list of traces, from 0. */
@@ -20,6 +21,12 @@ export function addressOf({ trace, step }: LinkTarget, { carried, file }: Opened
     ...(file && { f: file }),
   };
   return `#${new URLSearchParams(fields)}`;
+}
+
+/** Returns the fragment for a step of the page's snapshot. On a live page it has the form of explore/api.ts. */
+export function addressIn({ opened, pathLink }: Snapshot, target: LinkTarget): string {
+  if (pathLink === undefined) return addressOf(target, opened);
+  return `#${linkText({ ...parseLink(pathLink)!, step: target.step })}`;
 }
 
 function fieldsOf(address: string): URLSearchParams {

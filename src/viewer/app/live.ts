@@ -5,10 +5,10 @@
 
 import { type Signal, signal } from "@preact/signals";
 import type { TraceStep } from "../../engine/step/trace.ts";
-import type { StateChange } from "../../report/changes.ts";
 import type { Snapshot } from "../../report/formats/page-data.ts";
 import { useNotation } from "../../report/notation.ts";
 import {
+  type CarriedAnswer,
   type ChoiceSequence,
   type ErrorAnswer,
   linkText,
@@ -16,45 +16,48 @@ import {
   type Permalink,
   parseLink,
   pathText,
-  type ReloadAnswer,
+  RELOADED,
+  type ScenarioAnswer,
   type StateAnswer,
   type StatusAnswer,
-  type StepOption,
 } from "../explore/api.ts";
-import { changeText } from "./diagram/lanes.ts";
-import { messageTexts } from "./words.ts";
+import { type Choice, choiceOf } from "./choices.ts";
 
 /** An error to show to the user, usually from the server. */
 export class AskError extends Error {}
+
+/** The spec was reloaded since the page got its path. */
+class ReloadedError extends AskError {}
 
 /** Sends a request. Rejects with an AskError if the server refuses it, and with another error if it is down. */
 async function ask<Answer>(what: string, init: RequestInit = {}): Promise<Answer> {
   const response = await fetch(`api/${what}`, init);
   const answer: unknown = await response.json();
-  if (!response.ok) throw new AskError((answer as ErrorAnswer).error);
-  return answer as Answer;
+  if (response.ok) return answer as Answer;
+  const { error } = answer as ErrorAnswer;
+  throw response.status === RELOADED ? new ReloadedError(error) : new AskError(error);
 }
 
 const POST = { method: "POST" };
 
-function askState(path: ChoiceSequence, from: number, failure: string | null): Promise<StateAnswer> {
+/** `loading` says to which load of the spec the path belongs. */
+function askState(
+  path: ChoiceSequence,
+  from: number,
+  failure: string | null,
+  loading: number,
+): Promise<StateAnswer> {
   const query = new URLSearchParams({
     path: pathText(path),
     from: String(from),
+    loading: String(loading),
     ...(failure && { failure }),
   });
   return ask(`state?${query}`);
 }
 
 const DEADLOCK = "deadlock";
-
-/** An offer as the live panel lists it. */
-interface Choice extends StepOption {
-  /** The position among all offers, which `pick` takes. */
-  readonly index: number;
-  /** Short badges. */
-  readonly notes: readonly string[];
-}
+const RELOADED_ELSEWHERE = "The spec was reloaded in another tab";
 
 /** The data of the explore bar and the live panel. */
 export interface ExplorerState extends StateAnswer {
@@ -82,7 +85,7 @@ interface Wanted {
 export async function openLiveSource(): Promise<LiveSource> {
   const model = await ask<ModelAnswer>("model");
   const link = parseLink(fragment());
-  const answer = await askState(link?.path ?? [], 0, failureInHistory());
+  const answer = await askState(link?.path ?? [], 0, failureInHistory(), model.status.loading);
   const notice = link === null ? fragmentMistake() : noticeOf(link, answer);
   setFragment(answer, "replace");
   return new LiveSource(model, answer, notice);
@@ -100,8 +103,10 @@ export class LiveSource {
   #farthest: ChoiceSequence;
   /** One line about the path. */
   #notice: string | null;
-  /** Whether a request is pending. Commands are ignored meanwhile. */
+  /** Whether a request is pending. Commands are ignored meanwhile, unless they are queued. */
   #isBusy = false;
+  /** The commands that wait for the pending request, because they apply to its state. */
+  #queued: (() => void)[] = [];
   /** Whether the server responds. */
   #isThere = true;
   #lastError: string | null = null;
@@ -123,6 +128,14 @@ export class LiveSource {
     this.goTo([...this.#here.path, index]);
   }
 
+  /** Takes the step at this position of the list. If a step is pending, uses the list of the state after it. */
+  pickListed(at: number): void {
+    this.#enqueue(() => {
+      const choice = this.state.value.choices.at(at);
+      if (choice !== undefined) this.pick(choice.index);
+    });
+  }
+
   setFilter(text: string): void {
     this.#filter = text;
     this.state.value = this.#stateNow();
@@ -130,7 +143,9 @@ export class LiveSource {
 
   /** Undoes the last step, or the choice of an initial state. */
   back(): void {
-    if (this.state.value.canGoBack) this.backTo(this.#steps.length - 2);
+    this.#enqueue(() => {
+      if (this.state.value.canGoBack) this.backTo(this.#steps.length - 2);
+    });
   }
 
   /** Truncates the path after `step`. -1 also removes the initial state. */
@@ -143,19 +158,19 @@ export class LiveSource {
     void this.#perform(() => this.#showViolation(property));
   }
 
-  link(): string {
-    return `${location.href.replace(/#.*$/, "")}#${linkText(this.#here)}`;
-  }
-
   /** Returns null if the server has given no scenario. `lastError` then says why. */
-  async scenario(): Promise<{ name: string; text: string } | null> {
+  async scenario(): Promise<ScenarioAnswer | null> {
     try {
-      return await ask(`scenario?path=${pathText(this.#here.path)}`);
+      const { path, loading } = this.#here;
+      const answer = await ask<ScenarioAnswer>(`scenario?path=${pathText(path)}&loading=${loading}`);
+      this.#notice = `Move ${answer.name} to ${answer.directory}, because it has a relative path to the spec.`;
+      return answer;
     } catch (error) {
       const why = error instanceof AskError ? error.message : "dscheck explore is not responding";
       this.#lastError = `The scenario was not downloaded: ${why}.`;
-      this.#notify();
       return null;
+    } finally {
+      this.#notify();
     }
   }
 
@@ -169,16 +184,20 @@ export class LiveSource {
   }
 
   /** Loads the path in the page's URL after the user or the browser has changed the URL. */
-  followAddress(): void {
-    if (fragment() === linkText(this.#here)) return;
+  async followAddress(): Promise<void> {
     const link = parseLink(fragment());
     if (link === null) {
       this.#lastError = fragmentMistake();
       this.#notify();
-    } else
-      void this.#perform(() =>
+    } else if (!this.isShown(link))
+      await this.#perform(() =>
         this.#show(link.path, "replace", { digest: link.digest, failure: failureInHistory() }),
       );
+  }
+
+  /** Whether the page shows the path of a link, with any selected step. */
+  isShown({ path, digest }: Permalink): boolean {
+    return linkText({ path, digest }) === linkText(this.#here);
   }
 
   /** If several properties fail at the end of the path, the page describes `failure`. */
@@ -188,9 +207,8 @@ export class LiveSource {
 
   reload(): void {
     void this.#perform(async () => {
-      const { path, told } = await ask<ReloadAnswer>("reload", { ...POST, body: pathText(this.#here.path) });
-      await this.#show(path, "replace");
-      this.#notice = `The spec was reloaded${told === null ? "" : `; ${told}`}.`;
+      await ask("reload", POST);
+      await this.#carryOver("The spec was reloaded");
     });
   }
 
@@ -203,10 +221,8 @@ export class LiveSource {
   async poll(): Promise<void> {
     try {
       const latest = await ask<StatusAnswer>("status");
-      const isOther = latest.loading !== this.#here.loading;
-      // Another tab has reloaded the spec.
-      if (isOther && !this.#isBusy)
-        await this.#perform(() => this.#show(this.#here.path, "replace", { digest: this.#here.digest }));
+      const isReloaded = latest.loading > this.#here.loading;
+      if (isReloaded && !this.#isBusy) await this.#perform(() => this.#carryOver(RELOADED_ELSEWHERE));
       else if (!this.#isThere || JSON.stringify(latest) !== JSON.stringify(this.#status)) {
         this.#isThere = true;
         this.#status = latest;
@@ -220,6 +236,11 @@ export class LiveSource {
     }
   }
 
+  #enqueue(command: () => void): void {
+    if (this.#isBusy) this.#queued.push(command);
+    else command();
+  }
+
   /** Runs a command, unless another command is running. Reports errors in `lastError`. */
   async #perform(command: () => Promise<void>): Promise<void> {
     if (this.#isBusy) return;
@@ -227,7 +248,10 @@ export class LiveSource {
     this.#lastError = null;
     this.#notify();
     try {
-      await command();
+      await command().catch((error: unknown) => {
+        if (!(error instanceof ReloadedError)) throw error;
+        return this.#carryOver(RELOADED_ELSEWHERE);
+      });
       this.#isThere = true;
     } catch (error) {
       if (error instanceof AskError) this.#lastError = error.message;
@@ -235,8 +259,24 @@ export class LiveSource {
     }
     this.#isBusy = false;
     this.#notify();
+    const queued = this.#queued.splice(0);
+    if (this.#lastError !== null || !this.#isThere) return;
+    for (const one of queued) this.#enqueue(one);
     // The user may have moved through the browser's history while the command ran.
-    if (this.#lastError === null && this.#isThere) this.followAddress();
+    await this.followAddress();
+  }
+
+  /** Shows the same steps in the spec as it is loaded now. The queued commands were meant for the old lists of steps. */
+  async #carryOver(news: string): Promise<void> {
+    const body = this.#here.taken.join("\n");
+    const { run, status, path, told } = await ask<CarriedAnswer>("carry", { ...POST, body });
+    const answer = await askState(path, 0, failureInHistory(), status.loading);
+    this.#run = run;
+    this.#status = status;
+    this.#farthest = path;
+    this.#queued = [];
+    this.#moveTo(answer, "replace");
+    this.#notice = `${news}${told === null ? "" : `; ${told}`}.`;
   }
 
   async #show(
@@ -244,21 +284,17 @@ export class LiveSource {
     how: "push" | "replace",
     { digest = null, failure = null }: Wanted = {},
   ): Promise<void> {
-    const known = this.#here;
-    const askFrom = (from: number) => askState(path, from, failure);
-    let answer = await askFrom(commonLength(path, known.path));
-    if (answer.loading !== known.loading) {
-      const model = await ask<ModelAnswer>("model");
-      this.#run = model.run;
-      this.#status = model.status;
-      answer = await askFrom(0);
-    }
+    const from = commonLength(path, this.#here.path);
+    const answer = await askState(path, from, failure, this.#here.loading);
+    this.#moveTo(answer, how);
+    this.#notice = noticeOf({ path, digest }, answer);
+  }
+
+  #moveTo(answer: StateAnswer, how: "push" | "replace"): void {
     this.#here = answer;
     this.#filter = "";
     this.#steps = withRelevance([...this.#steps.slice(0, answer.from), ...answer.steps], answer.relevant);
-    if (commonLength(answer.path, this.#farthest) < answer.path.length || answer.loading !== known.loading)
-      this.#farthest = answer.path;
-    this.#notice = noticeOf({ path, digest }, answer);
+    if (commonLength(answer.path, this.#farthest) < answer.path.length) this.#farthest = answer.path;
     setFragment(answer, how);
   }
 
@@ -282,6 +318,8 @@ export class LiveSource {
         `${property === DEADLOCK ? "no deadlock" : `no violation of ${property}`} was found${search.sawAll ? "" : " before the search ended"}`,
       );
     await this.#show(found.path, "push", { failure: property });
+    // Keys that were pressed during the search were not meant for this state.
+    this.#queued = [];
   }
 
   async #askStatus(what: string, init?: RequestInit): Promise<void> {
@@ -336,6 +374,7 @@ export class LiveSource {
             : [],
       },
       traces: [{ title: this.#here.title, steps: this.#steps, failure }],
+      pathLink: linkText(this.#here),
     };
   }
 }
@@ -380,43 +419,4 @@ function commonLength(a: ChoiceSequence, b: ChoiceSequence): number {
   let length = 0;
   while (length < Math.min(a.length, b.length) && a[length] === b[length]) length++;
   return length;
-}
-
-function choiceOf(offer: StepOption, wasTaken: boolean, networks: readonly string[]): Omit<Choice, "index"> {
-  const { repeats } = offer;
-  const notes = [
-    ...(wasTaken ? ["taken before"] : []),
-    ...(repeats === null ? [] : [`back to the state of step ${repeats}`]),
-  ];
-  return { ...offer, notes, detail: detailOf(offer, networks) };
-}
-
-/** Describes a possible step by its arguments and effects: `{term: 2}; sends n1→n2 Vote {…}; role → leader`. */
-function detailOf(
-  { detail, received, sent, discarded, lost, doubled, changes }: StepOption,
-  networks: readonly string[],
-): string {
-  const told = (verb: string, messages: StepOption["sent"]): string[] =>
-    messages.length === 0 ? [] : [`${verb} ${messageTexts(messages, networks).join(", ")}`];
-  // Omit `detail` for a step that receives a message, because printing that message already identifies the step.
-  const phrases = [
-    ...(detail === "" || received.length > 0 ? [] : [detail]),
-    ...told("receives", received),
-    ...told("discards", discarded),
-    ...told("loses", lost),
-    ...told("duplicates", doubled),
-    ...told("sends", sent),
-    ...changesByOwner(changes),
-  ];
-  return phrases.length === 0 ? "changes nothing" : phrases.join("; ");
-}
-
-/** Formats changes with one text for each owner: `server[n1]: currentTerm → 1, votedFor → n1`. */
-function changesByOwner(changes: readonly StateChange[]): string[] {
-  const byOwner = new Map<string, string[]>();
-  for (const change of changes) {
-    const [, owner = "", field = change.path] = /^(\w+\[[^\]]*\])\.(.*)$/s.exec(change.path) ?? [];
-    byOwner.getOrInsert(owner, []).push(`${field} ${changeText(change)}`);
-  }
-  return [...byOwner].map(([owner, texts]) => `${owner === "" ? "" : `${owner}: `}${texts.join(", ")}`);
 }

@@ -10,7 +10,7 @@ import { repeats } from "../../report/lasso.ts";
 import { useNotation } from "../../report/notation.ts";
 import { type Diagram, diagramOf, downRows, rowOf, shownSteps } from "./diagram/diagram.ts";
 import { linesOf } from "./diagram/lines.ts";
-import type { LinkTarget } from "./link.ts";
+import { addressIn, type LinkTarget } from "./link.ts";
 import type { ReportSource } from "./report-source.ts";
 import type { Theme } from "./theme.ts";
 
@@ -78,7 +78,7 @@ export class UiState {
     const { failure } = this.trace.value;
     const isLong = this.reports !== null && this.last.value > LONG;
     const hasEnd = failure !== null && failure.ending === undefined;
-    return this.#causeChoice.value ?? (isLong && hasEnd && this.hasKeySteps.value);
+    return this.hasKeySteps.value && (this.#causeChoice.value ?? (isLong && hasEnd));
   });
   readonly shown = computed(() =>
     shownSteps(this.steps.value, this.diagram.value, {
@@ -108,14 +108,12 @@ export class UiState {
   }
 
   #showSnapshot(now: Snapshot): void {
-    const isLive = this.reports === null;
     useNotation(now.subject.declared);
-    const was = this.steps.peek().length;
-    const tracesBefore = this.snapshot.peek().traces;
+    const before = this.snapshot.peek();
     this.snapshot.value = now;
-    if (!isLive && this.snapshot.peek().traces !== tracesBefore) this.selectTrace(0);
-    // When a live path grows or shrinks, select its last step.
-    if (isLive && this.steps.peek().length !== was) this.#wanted.value = this.steps.peek().length - 1;
+    if (this.reports !== null && now.traces !== before.traces) this.selectTrace(0);
+    // When a live path changes, select its last step.
+    if (now.pathLink !== before.pathLink) this.#wanted.value = Number.POSITIVE_INFINITY;
   }
 
   /** Selects a step. If the step is hidden, clears the filters. */
@@ -198,6 +196,12 @@ export class UiState {
   #selectShown(): void {
     if (this.shown.value.length === 0) return;
     this.#wanted.value = this.shown.value[Math.floor(rowOf(this.shown.value, this.position.value))];
+  }
+
+  /** Returns the URL fragment that selects the step at a position. */
+  addressAt(position: number): string {
+    const step = Math.max(0, position) - this.origin.value;
+    return addressIn(this.snapshot.value, { trace: this.traceAt.value, step });
   }
 
   /** Shows the step that a URL names, even if the default filter would hide it. */

@@ -1,5 +1,6 @@
 /** Describes steps in words, for the rows of the diagram, for screen readers and for tooltips. */
 
+import { plural } from "../../base/text/layout.ts";
 import type { TraceMessage, TraceStep } from "../../engine/step/trace.ts";
 import { broadcasts, broadcastText } from "../../report/broadcasts.ts";
 import { changesBesideMessages, changesOf } from "../../report/changes.ts";
@@ -14,6 +15,18 @@ import { changeText } from "./diagram/lanes.ts";
 import type { UiState } from "./ui-state.ts";
 
 const CHANGE_LENGTH_USUAL = 32;
+
+/** Returns the number of nodes and the parameters that differ from their defaults: `nodes=3, restart=1`. */
+export function sizeText({
+  parameters,
+  atDefault = [],
+}: Pick<PageHeader, "parameters" | "atDefault">): string {
+  const names = Object.keys(parameters);
+  const shown = names.filter((name) => name === "nodes" || !atDefault.includes(name));
+  const others = shown.length === 0 ? "the default parameters" : "otherwise the defaults";
+  const values = shown.map((name) => `${name}=${parameters[name]}`);
+  return [...values, ...(shown.length < names.length ? [others] : [])].join(", ");
+}
 
 /** Summarizes a step's changes outside networks and budgets: `currentTerm → 1, role → leader`. */
 export function summaryOf(
@@ -38,6 +51,14 @@ export function summaryOf(
 /** Returns a text for each message. The messages of a broadcast share one: `n1→n2, n3 Vote {term: 1}`. */
 export function messageTexts(messages: readonly TraceMessage[], networks: readonly string[]): string[] {
   return broadcasts(messages).map((all) => broadcastText(all, networks, " ", "→"));
+}
+
+/** Returns the steps that are enabled after `from`, without the step `taken`. Other outcomes may have its text. */
+export function otherSteps(from: TraceStep, taken: TraceStep | undefined): string[] {
+  return from.enabled.flatMap((text) => {
+    if (text !== taken?.action) return text;
+    return taken.choice === null ? [] : `${text}, with ${plural(taken.choice.of - 1, "other outcome")}`;
+  });
 }
 
 /** Describes a step in a few sentences for a screen reader. */

@@ -5,7 +5,7 @@
 
 import type { TraceStep, Violation } from "../../engine/step/trace.ts";
 import type { StateChange } from "../../report/changes.ts";
-import type { FailureNow, ShownRun } from "../../report/formats/page-data.ts";
+import type { ShownFailure, ShownRun } from "../../report/formats/page-data.ts";
 import type { SummaryLine } from "../../report/outcome.ts";
 
 /** A path through the model, as 0-based indexes: which initial state, then which successor at each step. */
@@ -73,7 +73,13 @@ export interface StepOption
   readonly repeats: number | null;
 }
 
-/** The response to `GET api/state?path=0.2.1&from=2&failure=NAME`. `failure` is optional. */
+/**
+ * The status of the response to a request whose `loading=N` is not the current count. The spec has been reloaded, so the
+ * request's path may select other steps now.
+ */
+export const RELOADED = 410;
+
+/** The response to `GET api/state?path=0.2.1&from=2&failure=NAME&loading=1`. Only `path` is required. */
 export interface StateAnswer {
   readonly loading: number;
   /** The longest valid prefix of the requested path. */
@@ -82,12 +88,14 @@ export interface StateAnswer {
   readonly cutShort: string | null;
   /** A hash of the last state. Equal states have equal digests in every process. */
   readonly digest: string;
+  /** Identifies the initial state and each step, also in a changed spec, in which `path` may select other steps. */
+  readonly taken: readonly string[];
   /** The number of the first step in `steps`. */
   readonly from: number;
   readonly steps: readonly TraceStep[];
   readonly title: string;
   /** The failures in the last state. The one that the request names comes first. */
-  readonly failures: readonly FailureNow[];
+  readonly failures: readonly ShownFailure[];
   /** The failures before the last state, in the order of the steps. */
   readonly earlier: readonly EarlierFailure[];
   readonly initialCount: number;
@@ -104,13 +112,20 @@ export interface StateAnswer {
   readonly offers: readonly StepOption[];
 }
 
-/** The response to `POST api/reload`. The request's body is the current path. */
-export interface ReloadAnswer {
-  readonly status: StatusAnswer;
+/** The response to `POST api/carry`. The request's body has the lines of `taken`, from before a reload. */
+export interface CarriedAnswer extends ModelAnswer {
   /** The corresponding path in the reloaded spec, as far as its steps are still enabled. */
   readonly path: ChoiceSequence;
   /** A notice for the user if the reload shortened the path or changed its states. Otherwise null. */
   readonly told: string | null;
+}
+
+/** The response to `GET api/scenario?path=0.2.1&loading=1`. */
+export interface ScenarioAnswer {
+  readonly name: string;
+  readonly text: string;
+  /** The directory in which the file must lie, because it has a relative path to the spec. */
+  readonly directory: string;
 }
 
 export interface ErrorAnswer {
@@ -129,20 +144,23 @@ export function parsePath(text: string): ChoiceSequence | null {
   return words.every((word) => /^\d{1,6}$/.test(word)) ? words.map(Number) : null;
 }
 
-/** A path with the digest of its last state. In a URL it is written as `0.2.1-5f3a9c01`. */
+/** A path with the digest of its last state. In a URL it is written as `0.2.1-5f3a9c01`, or `0.2.1-5f3a9c01@1` with a step. */
 export interface Permalink {
   readonly path: ChoiceSequence;
   /** Null if the link has no digest to verify. */
   readonly digest: string | null;
+  /** The selected step. The default is the last one. */
+  readonly step?: number;
 }
 
-export function linkText({ path, digest }: Permalink): string {
-  return digest === null || digest === "" ? pathText(path) : `${pathText(path)}-${digest}`;
+export function linkText({ path, digest, step }: Permalink): string {
+  const text = digest === null || digest === "" ? pathText(path) : `${pathText(path)}-${digest}`;
+  return step === undefined || step >= path.length - 1 ? text : `${text}@${step}`;
 }
 
 /** Parses the result of `linkText`. Returns null for an invalid text. */
 export function parseLink(text: string): Permalink | null {
-  const match = /^([\d.]*)(?:-([0-9a-f]{8}))?$/.exec(text);
-  const path = match === null ? null : parsePath(match[1]);
-  return path === null ? null : { path, digest: match![2] ?? null };
+  const [, choices, digest = null, step] = /^([\d.]*)(?:-([0-9a-f]{8}))?(?:@(\d{1,6}))?$/.exec(text) ?? [];
+  const path = choices === undefined ? null : parsePath(choices);
+  return path === null ? null : { path, digest, ...(step !== undefined && { step: Number(step) }) };
 }

@@ -5,10 +5,12 @@
 
 import { capital, duration, plural } from "../../base/text/layout.ts";
 import type { Objection } from "../../engine/objections/objection.ts";
+import { OUTCOMES, type Violation } from "../../engine/step/trace.ts";
 import { hideNothing } from "../../report/assumptions.ts";
 import { amended, judged, judgementOf } from "../../report/conclusion.ts";
 import { outcomeWords } from "../../report/outcome.ts";
 import type { RunInfo } from "../../report/run-info.ts";
+import { storyOf } from "../../report/story.ts";
 import { outcomeOf, summaryOf } from "../../report/text/summary.ts";
 import { objectionOfAttempt, resultOfAttempt, type SearchOutcome } from "../../search/attempt/outcome.ts";
 import type { LoadedSpec, SearchHooks, SearchOptions } from "../../search/options.ts";
@@ -18,11 +20,12 @@ import type { SearchResult } from "../../search/result.ts";
 import { searchInThreads } from "../../search/search.ts";
 import { messageOf } from "../../spec/errors.ts";
 import type { IgnoreOff } from "../../spec/state/ignoring.ts";
-import type { SearchStatus } from "./api.ts";
+import type { FoundTrace, SearchStatus } from "./api.ts";
 import type { ExploreSession } from "./session.ts";
 
 export type BackgroundSearch = ReturnType<typeof backgroundSearch>;
 
+/** `run.command` is the command that checks the spec. */
 export function backgroundSearch(
   session: ExploreSession,
   spec: LoadedSpec,
@@ -91,11 +94,19 @@ export function backgroundSearch(
       return { state: "failed", message, needsReload: true };
     }
     if (failure !== null) return { state: "failed", message: failure.message.split("\n", 1)[0] };
-    const found = violations.map(({ kind, property, instance, trace }) => {
-      const path = session.pathOf(trace);
-      return { kind, property, instance, title: session.titleOf(path, kind, property), path };
-    });
+    const found = violations.map(foundTrace);
     return { state: "done", ...described(run, isStopWanted ? asInterrupted(result) : result), found };
+  }
+
+  function foundTrace(violation: Violation): FoundTrace {
+    const { kind, property, instance, message, reads, location, ending, trace } = violation;
+    const path = session.pathOf(trace);
+    // The session evaluates only the last step of a path, which cannot show that something never happens.
+    if (OUTCOMES[kind] === null) {
+      const failure = { kind, property, instance, message, reads, location, ...(ending && { ending }) };
+      session.addFailure(path, { ...failure, story: storyOf(violation, run) });
+    }
+    return { kind, property, instance, title: session.titleOf(path, kind, property), path };
   }
 }
 
@@ -115,10 +126,12 @@ function described(info: RunInfo, result: SearchResult) {
   };
   const found = violations.length === 0 ? "" : `${plural(violations.length, "violation")} in `;
   const size = `${plural(states.distinct, "distinct state")}, in ${duration(seconds)}`;
-  const gap = violations.length > 0 && stopped !== null ? "; incomplete" : "";
+  const gap =
+    violations.length === 0 ? "; only this size was searched" : stopped === null ? "" : "; incomplete";
+  const scope = `Only this size was searched. A check may search other sizes and faults too: ${info.command}`;
   return {
     summary: `${capital(outcomeWords(outcomeOf(concluded)))}: ${found}${size}${gap}`,
-    lines: summaryOf(concluded),
+    lines: [{ label: "Sizes", text: [scope] }, ...summaryOf(concluded)],
     sawAll: judgementOf(result).sawAll,
   };
 }

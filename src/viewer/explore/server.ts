@@ -10,10 +10,12 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import { type AddressInfo, isIP } from "node:net";
 import { messageOf, SpecError } from "../../spec/errors.ts";
 import {
+  type CarriedAnswer,
   type ChoiceSequence,
   type ModelAnswer,
   parsePath,
-  type ReloadAnswer,
+  RELOADED,
+  type ScenarioAnswer,
   type StatusAnswer,
 } from "./api.ts";
 import type { BackgroundSearch } from "./background-search.ts";
@@ -25,7 +27,7 @@ export interface LiveModel extends Disposable {
   readonly search: BackgroundSearch;
   readonly isOutdated: () => boolean;
   /** Formats a path as a scenario file. */
-  readonly scenario: (path: ChoiceSequence) => Promise<{ readonly name: string; readonly text: string }>;
+  readonly scenario: (path: ChoiceSequence) => Promise<ScenarioAnswer>;
 }
 
 export interface Backend {
@@ -35,8 +37,8 @@ export interface Backend {
   readonly load: () => Promise<LiveModel>;
 }
 
-/** The size limit of a request body. A body holds only a path of choices, which is far shorter. */
-const BODY_BYTES_MAX = 1 << 20;
+/** The size limit of a request body. A body holds only a short line for each step of a path. */
+const BODY_BYTES_MAX = 1 << 24;
 
 /**
  * Starts the server for a loaded model, and returns the URL of the page, including the secret. The server ends with its
@@ -115,6 +117,8 @@ function apiOf(backend: Backend, first: LiveModel) {
   return answer;
 
   async function answer(request: IncomingMessage, what: string, given: URLSearchParams): Promise<object> {
+    if ((given.get("loading") ?? String(loading)) !== String(loading))
+      throw new RequestError(RELOADED, "the spec was reloaded in another tab");
     switch (what) {
       case "api/model":
         allow(request, "GET");
@@ -143,7 +147,17 @@ function apiOf(backend: Backend, first: LiveModel) {
         return status();
       case "api/reload":
         allow(request, "POST");
-        return reload(pathGiven(await bodyOf(request)));
+        await reload();
+        return status();
+      case "api/carry": {
+        allow(request, "POST");
+        const taken = (await bodyOf(request)).split("\n").filter((line) => line !== "");
+        return {
+          run: model.run,
+          status: status(),
+          ...model.session.carriedOver(taken),
+        } satisfies CarriedAnswer;
+      }
       default:
         throw new RequestError(404, `unknown endpoint ${quoted(what)}`);
     }
@@ -154,18 +168,16 @@ function apiOf(backend: Backend, first: LiveModel) {
   }
 
   /** Reloads the spec, one reload at a time. The old model is served during the load, and stays if the load fails. */
-  async function reload(path: ChoiceSequence): Promise<ReloadAnswer> {
+  async function reload(): Promise<void> {
     if (isReloading) throw new RequestError(409, "the spec is already being reloaded");
     isReloading = true;
     try {
       const next = await backend.load();
       const old = model;
-      const carried = old.session.carriedOver(path, next.session);
       model = next;
       loading++;
       await old.search.abandon();
       old[Symbol.dispose]();
-      return { status: status(), ...carried };
     } finally {
       isReloading = false;
     }

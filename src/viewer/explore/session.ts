@@ -17,7 +17,7 @@ import type { ItfState, Place, StepChoice, TraceStep, ViolationKind } from "../.
 import { BLANK_STEP, writersOf } from "../../engine/step/trace.ts";
 import { actionStep, operationsOf, traceStep } from "../../engine/step/trace-step.ts";
 import { changesBesideMessages, changesOf } from "../../report/changes.ts";
-import type { FailureNow } from "../../report/formats/page-data.ts";
+import type { ShownFailure } from "../../report/formats/page-data.ts";
 import { format, formatMessage } from "../../report/itf.ts";
 import { headline } from "../../report/text/trace-text.ts";
 import { SpecError } from "../../spec/errors.ts";
@@ -25,7 +25,14 @@ import type { PropertyDefinition, SourceLocation } from "../../spec/model/defini
 import type { Model } from "../../spec/model/model.ts";
 import { noInitialState } from "../../spec/model/wording.ts";
 import type { StateView } from "../../spec/state/state.ts";
-import type { ChoiceSequence, EarlierFailure, StateAnswer, StepOption } from "./api.ts";
+import {
+  type CarriedAnswer,
+  type ChoiceSequence,
+  type EarlierFailure,
+  pathText,
+  type StateAnswer,
+  type StepOption,
+} from "./api.ts";
 import { MemoizingStepper } from "./memoizing-stepper.ts";
 
 /** The number of states whose successors are cached. Each takes about 10 KB in a model with five servers. */
@@ -79,6 +86,8 @@ export class ExploreSession {
   readonly #offers = new WeakMap<Successor, StepOption>();
   readonly #failures = new WeakMap<Successor | Parts, readonly Omit<EarlierFailure, "step">[]>();
   readonly #states = new WeakMap<Parts, ItfState>();
+  /** The failures that only a search can find, such as a lasso: by the text of their path, and then by their name. */
+  readonly #searched = new Map<string, Map<string, ShownFailure>>();
 
   /** Throws a SpecError if the spec has no initial state, or if computing one fails. */
   constructor(model: Model, options: SessionOptions) {
@@ -102,7 +111,8 @@ export class ExploreSession {
     const here = states.at(-1);
     const earlier = this.#earlierFailures(followed);
     const initialCount = this.#initial.length;
-    const base = { loading: 0, path: followed.path, cutShort, from, earlier, initialCount };
+    const taken = this.#takenSteps(followed);
+    const base = { loading: 0, path: followed.path, taken, cutShort, from, earlier, initialCount };
     if (here === undefined)
       return {
         ...base,
@@ -120,7 +130,7 @@ export class ExploreSession {
     const actions = made.map(({ instance }) => instance.action.name);
     const label = made.length === 0 ? null : this.#stepper.labelOf(made.at(-1)!);
     const failures = findingsAt(this.#stepper, { states, actions, label }).map(
-      ({ kind, name, instance, message, explanation, reads, location }): FailureNow => ({
+      ({ kind, name, instance, message, explanation, reads, location }): ShownFailure => ({
         kind,
         property: name,
         instance,
@@ -130,13 +140,14 @@ export class ExploreSession {
         location: this.#options.placeOf(location),
       }),
     );
+    failures.push(...(this.#searched.get(pathText(followed.path))?.values() ?? []));
     failures.sort((a, b) => Number(b.property === first) - Number(a.property === first));
     const relevant = writersOf(failures[0]?.reads ?? []);
     const { successors, errors, cut } = this.#stepper.expand(here);
     const keys = states.map((parts) => this.#stepper.keyOf(parts));
     return {
       ...base,
-      digest: digestOf(keys.at(-1)!),
+      digest: this.#digestOf(here),
       steps: states.slice(from).map((parts, at) => this.#step(from + at, made[from + at - 1] ?? null, parts)),
       title: failures.length === 0 ? pathTitle(made.length, earlier) : this.#title(failures[0], followed),
       failures,
@@ -227,6 +238,12 @@ export class ExploreSession {
     return path;
   }
 
+  /** Records a failure that the last state of its path does not show. `describe` then lists it for that path. */
+  addFailure(path: ChoiceSequence, failure: ShownFailure): void {
+    const placed = { ...failure, location: this.#options.placeOf(failure.location) };
+    this.#searched.getOrInsert(pathText(path), new Map()).set(failure.property + failure.instance, placed);
+  }
+
   /** Returns the title of a violation at the end of a path: `Invariant X is violated after 7 steps (x.ts:12)`. */
   titleOf(path: ChoiceSequence, kind: ViolationKind, property: string): string {
     const { title, failures } = this.describe(path, path.length);
@@ -240,39 +257,40 @@ export class ExploreSession {
   }
 
   /**
-   * Translates a path to the session of a reloaded spec, as far as its steps are still enabled. Each step must have the
-   * same text. Steps with the same arguments and the same next state are preferred.
+   * Returns the path with the steps that `describe` has listed as `taken` before a reload, as far as they are still
+   * enabled. Each step must have the same text. Steps with the same arguments and the same next state are preferred.
    */
-  carriedOver(
-    path: ChoiceSequence,
-    into: ExploreSession,
-  ): { readonly path: ChoiceSequence; readonly told: string | null } {
-    const { states, made } = this.#follow(path);
-    if (states.length === 0) return { path: [], told: null };
-    const keys = states.map((parts) => this.#stepper.keyOf(parts));
-    const initial = into.#initial.findIndex((parts) => into.#stepper.keyOf(parts) === keys[0]);
-    const carried = [Math.max(0, initial)];
+  carriedOver([first, ...rest]: readonly string[]): Pick<CarriedAnswer, "path" | "told"> {
+    if (first === undefined) return { path: [], told: null };
+    const initial = this.#initial.findIndex((parts) => this.#digestOf(parts) === first);
+    const path = [Math.max(0, initial)];
     let isSame = initial >= 0;
-    let parts = into.#initial[carried[0]];
-    for (const [at, step] of made.entries()) {
-      const choices = into.#choicesAt(parts);
-      const wanted = JSON.stringify(argumentsOf(step.instance, step.argument));
-      const named = choices.filter(({ text }) => text === step.text);
-      const alike = named.filter(
-        ({ instance, argument }) => JSON.stringify(argumentsOf(instance, argument)) === wanted,
-      );
-      const equal = (one: Successor): boolean => into.#stepper.keyOf(one.parts) === keys[at + 1];
+    let parts = this.#initial[path[0]];
+    for (const [at, line] of rest.entries()) {
+      const [state, given, ...words] = line.split(" ");
+      const text = words.join(" ");
+      const choices = this.#choicesAt(parts);
+      const named = choices.filter((one) => one.text === text);
+      const alike = named.filter((one) => argumentsDigest(one) === given);
+      const equal = (one: Successor): boolean => this.#digestOf(one.parts) === state;
       const found = alike.find(equal) ?? named.find(equal) ?? alike[0] ?? named[0];
       if (found === undefined)
-        return {
-          path: carried,
-          told: `${step.text} is no longer enabled after step ${at}, so the path ends there`,
-        };
+        return { path, told: `${text} is no longer enabled after step ${at}, so the path ends there` };
       isSame &&= equal(found);
-      carried.push(choices.indexOf(found));
+      path.push(choices.indexOf(found));
       parts = found.parts;
     }
-    return { path: carried, told: isSame ? null : "after the reload, your steps lead to different states" };
+    return { path, told: isSame ? null : "after the reload, your steps lead to different states" };
+  }
+
+  /** Returns the digest of the initial state, and for each step the digests of its state and arguments, and its text. */
+  #takenSteps({ states, made }: FollowedPath): string[] {
+    const steps = made.map((step) => `${this.#digestOf(step.parts)} ${argumentsDigest(step)} ${step.text}`);
+    return states.length === 0 ? [] : [this.#digestOf(states[0]), ...steps];
+  }
+
+  #digestOf(parts: Parts): string {
+    return digestOf(this.#stepper.keyOf(parts));
   }
 
   #follow(path: ChoiceSequence): FollowedPath {
@@ -341,7 +359,7 @@ export class ExploreSession {
     });
   }
 
-  #title(failure: FailureNow, { states, made }: FollowedPath): string {
+  #title(failure: ShownFailure, { states, made }: FollowedPath): string {
     // `headline` needs a trace, although it uses only the trace's length.
     const trace = states.map((parts, at) => this.#step(at, made[at - 1] ?? null, parts));
     return headline({ ...failure, trace });
@@ -398,6 +416,10 @@ function expectState(parts: Parts | undefined): Parts {
   return parts;
 }
 
+function argumentsDigest({ instance, argument }: Successor): string {
+  return digestOf(JSON.stringify(argumentsOf(instance, argument)));
+}
+
 function detailOf(choice: StepChoice | null): string {
   if (choice === null) return "";
   const { arguments: pattern, place } = choice;
@@ -409,7 +431,7 @@ function detailOf(choice: StepChoice | null): string {
   ].join(", ");
 }
 
-/** Hashes a state's key to eight hex digits (FNV-1a). The hash only detects outdated links, so it may collide. */
+/** Hashes a text to eight hex digits (FNV-1a). No verdict depends on the hash, so it may collide. */
 function digestOf(key: string): string {
   return (fnv(key) >>> 0).toString(16).padStart(8, "0");
 }

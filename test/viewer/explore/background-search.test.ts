@@ -6,7 +6,7 @@ import type { SearchResult } from "../../../src/search/result.ts";
 import { searchInThreads } from "../../../src/search/search.ts";
 import { backgroundSearch } from "../../../src/viewer/explore/background-search.ts";
 import { ExploreSession } from "../../../src/viewer/explore/session.ts";
-import { result, run } from "../../report/results.ts";
+import { result, run, violation } from "../../report/results.ts";
 import { DEFAULTS } from "../../support/engine.ts";
 
 vi.mock("../../../src/search/search.ts", () => ({ searchInThreads: vi.fn() }));
@@ -56,3 +56,47 @@ test('a search with "any" claims no proof', async () => {
   expect(status).toContain("STOPPED without a verdict");
   expect(status).not.toMatch(/holds/i);
 });
+
+test("a pass says that only one size was searched, and names the command of a check", async () => {
+  expect(await statusAfter({}, { command: "npx dscheck election.ts" })).toMatch(
+    /"Holds: [^"]*; only this size was searched".*other sizes and faults too: npx dscheck election\.ts"/,
+  );
+});
+
+test.each([
+  [
+    "temporal",
+    { ending: { loopTo: 0, fair: [] } },
+    "Temporal property Ends is violated: steps 1 and 2 can repeat forever",
+  ],
+  ["no-progress", {}, "No progress towards Ends after 2 steps"],
+] as const)(
+  "the path of a %s failure has that failure, and no other path has",
+  async (kind, facts, title) => {
+    const session = new ExploreSession(dieHard.instantiate({}), {
+      placeOf: () => null,
+      rewrite: (text) => text,
+    });
+    // FillSmall, EmptySmall
+    const path = [0, 0, 2];
+    const failed = violation({
+      kind,
+      property: "Ends",
+      reads: [],
+      trace: session.describe(path).steps,
+      ...facts,
+    });
+    vi.mocked(searchInThreads).mockResolvedValue({ ...result({ violations: [failed] }), isAtEnd: true });
+    const background = backgroundSearch(session, { moduleUrl: "", parameters: {} }, DEFAULTS, run());
+    background.start();
+    await background.stop();
+    expect(background.status()).toMatchObject({ found: [{ path, title }] });
+    expect(session.describe(path)).toMatchObject({ title, failures: [{ kind, ...facts }] });
+    expect(
+      [
+        [0, 0],
+        [0, 0, 2, 0],
+      ].flatMap((other) => session.describe(other).failures),
+    ).toEqual([]);
+  },
+);

@@ -18,7 +18,9 @@ export interface Running {
 export async function explore(words: readonly string[], cwd = ROOT): Promise<Running> {
   const child = spawn(process.execPath, [BINARY, "explore", ...words], { cwd, env: cleanEnvironment() });
   // A test that fails before it ends what it started leaves nothing running.
-  process.once("exit", () => child.kill());
+  const kill = (): boolean => child.kill();
+  process.once("exit", kill);
+  child.once("exit", () => process.off("exit", kill));
   const [stdout, stderr] = [textOf(child.stdout), textOf(child.stderr)];
   const ended = once(child, "exit").then(([code]) => code as number | null);
   const link = await Promise.race([

@@ -4,14 +4,15 @@ import { request } from "node:http";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type {
+  CarriedAnswer,
   ErrorAnswer,
   ModelAnswer,
-  ReloadAnswer,
+  ScenarioAnswer,
   SearchStatus,
   StateAnswer,
   StatusAnswer,
 } from "../../../src/viewer/explore/api.ts";
-import { dscheck, ROOT, Scratch } from "../../cli/binary.ts";
+import { dscheck, type Ran, ROOT, Scratch } from "../../cli/binary.ts";
 import { INTERRUPTED_OK } from "../../support/platform.ts";
 import { explore, type Running } from "./running.ts";
 
@@ -44,6 +45,12 @@ async function searched(from = running): Promise<SearchStatus> {
     if (search.state !== "running") return search;
     await new Promise((done) => setTimeout(done, 50));
   }
+}
+
+/** Replays a scenario in a copy of the project, in which the spec has the name "copy". */
+function replayInCopy(scenario: string): Ran {
+  scratch.write(DIE_HARD, readFileSync(join(ROOT, DIE_HARD), "utf8").replace('"die-hard"', '"copy"'));
+  return dscheck(["replay", scratch.write("downloaded.yaml", scenario)]);
 }
 
 interface Raw {
@@ -136,14 +143,12 @@ describe("the server provides", () => {
   test("a scenario for dscheck replay, which claims the failure at its end", async () => {
     const search = await searched();
     const [found] = search.state === "done" ? search.found : [];
-    const { name, text } = await get<{ name: string; text: string }>(
-      `api/scenario?path=${found?.path.join(".")}`,
-    );
-    expect(name).toBe("die-hard-6-steps.yaml");
+    const { name, text, directory } = await get<ScenarioAnswer>(`api/scenario?path=${found?.path.join(".")}`);
+    expect(join(directory, name)).toBe(join(ROOT, "die-hard-6-steps.yaml"));
     expect(text).toContain("expect: violated:BigIsNot4");
-    const replayed = dscheck(["replay", scratch.write(name, text)]);
+    const replayed = replayInCopy(text);
     expect([replayed.code, replayed.stderr]).toEqual([0, ""]);
-    expect(replayed.stdout).toContain("BigIsNot4");
+    expect(replayed.stdout).toMatch(/^copy .*BigIsNot4/s);
   });
 
   test("a scenario that continues after a violation claims only new failures of its last step", async () => {
@@ -153,7 +158,7 @@ describe("the server provides", () => {
     const path = [...(found?.path ?? []), 2].join(".");
     const { text } = await get<{ text: string }>(`api/scenario?path=${path}`);
     expect(text).not.toContain("expect:");
-    expect(dscheck(["replay", scratch.write("after.yaml", text)]).code).toBe(0);
+    expect(replayInCopy(text).code).toBe(0);
   });
 });
 
@@ -244,13 +249,19 @@ describe("a spec that changes", () => {
     expect(await isOutdated()).toBe(false);
 
     scratch.write("counter.ts", "export default nothing;\n");
-    const refused = await fetch(`${counter.url}api/reload`, { method: "POST", body: "0.0.0.0" });
+    const refused = await fetch(`${counter.url}api/reload`, { method: "POST" });
     expect(refused.status).toBe(422);
     expect(((await refused.json()) as ErrorAnswer).error).toContain("counter.ts:1: ");
-    expect((await get<StateAnswer>("api/state?path=0.0.0.0", counter)).steps).toHaveLength(4);
+    const { steps, taken } = await get<StateAnswer>("api/state?path=0.0.0.0&loading=1", counter);
+    expect(steps).toHaveLength(4);
 
     scratch.write("counter.ts", COUNTER(2));
-    expect(await post<ReloadAnswer>("api/reload", "0.0.0.0", counter)).toMatchObject({
+    await post("api/reload", "", counter);
+    for (const what of ["state", "scenario"])
+      expect(await get(`api/${what}?path=0.0&loading=1`, counter)).toEqual({
+        error: "the spec was reloaded in another tab",
+      });
+    expect(await post<CarriedAnswer>("api/carry", taken.join("\n"), counter)).toMatchObject({
       status: { loading: 2, isOutdated: false },
       path: [0, 0, 0],
       told: "Add is no longer enabled after step 2, so the path ends there",
@@ -308,10 +319,10 @@ describe("the command", () => {
   });
 
   test("begins at a path, and prints the address as JSON", async () => {
-    const at = await explore([DIE_HARD, "--at", "0.1", "--format", "json"]);
+    const at = await explore([DIE_HARD, "--at", "0.1@0", "--format", "json"]);
     const printed = JSON.parse(at.stdout()) as { spec: string; url: string };
     expect(printed.spec).toBe("die-hard");
-    expect(printed.url).toMatch(/#0\.1-[0-9a-f]{8}$/);
+    expect(printed.url).toMatch(/#0\.1-[0-9a-f]{8}@0$/);
     const [, link] = printed.url.split("#");
     expect(await at.end()).toBe(INTERRUPTED_OK);
     const again = await explore([DIE_HARD, "--at", `#${link}`]);

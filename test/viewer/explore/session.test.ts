@@ -285,13 +285,24 @@ describe("other traces and other specs", () => {
     return new ExploreSession(spec.instantiate({ limit }), OPTIONS);
   };
 
+  const taken = (path: ChoiceSequence): readonly string[] => counter(9).describe(path).taken;
+
+  test("a path keeps its steps if the changed spec gives them other numbers", () => {
+    const changed = sessionOf((m) => {
+      const value = m.cell("value", 0);
+      m.action("Add", (s) => s.set(value, s.get(value) + 1));
+      m.action("Other", (s) => s.set(value, 0));
+    });
+    expect(changed.carriedOver(taken([0, 1, 1, 0]))).toEqual({ path: [0, 0, 0, 1], told: null });
+  });
+
   test("a path is carried over to a changed spec as far as its steps are still possible", () => {
-    expect(counter(9).carriedOver([0, 1, 1, 1], counter(9))).toEqual({ path: [0, 1, 1, 1], told: null });
-    expect(counter(9).carriedOver([0, 1, 1, 1], counter(2))).toEqual({
+    expect(counter(9).carriedOver(taken([0, 1, 1, 1]))).toEqual({ path: [0, 1, 1, 1], told: null });
+    expect(counter(2).carriedOver(taken([0, 1, 1, 1]))).toEqual({
       path: [0, 1, 1],
       told: "Add is no longer enabled after step 2, so the path ends there",
     });
-    expect(counter(9).carriedOver([0, 1], counter(9, 2))).toEqual({
+    expect(counter(9, 2).carriedOver(taken([0, 1]))).toEqual({
       path: [0, 1],
       told: "after the reload, your steps lead to different states",
     });

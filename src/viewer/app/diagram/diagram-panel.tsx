@@ -195,7 +195,7 @@ function Hidden({ ui }: { readonly ui: UiState }) {
         <b>
           {hidden} of {steps.length - 1} steps are hidden.
         </b>{" "}
-        {ui.causeOnly.value && `${shownText(ui.diagram.value)} `}
+        {ui.causeOnly.value && `${shownText(ui.diagram.value, ui.loopStart.value !== null)} `}
       </span>
       <button type="button" onClick={() => ui.showAll()}>
         Show all steps
@@ -204,8 +204,8 @@ function Hidden({ ui }: { readonly ui: UiState }) {
   );
 }
 
-function shownText({ chain, mostRelevant }: Diagram): string {
-  if (chain.size === 0) return "The diagram shows the steps marked ★.";
+function shownText({ chain, mostRelevant }: Diagram, hasLoop: boolean): string {
+  if (chain.size === 0) return `The diagram shows the steps marked ★${hasLoop ? ", and the loop" : ""}.`;
   return [...chain.keys()].every((step) => mostRelevant.has(step))
     ? "They did not lead to the values that were read."
     : "The diagram shows the main causes and their faults.";

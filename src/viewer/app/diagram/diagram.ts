@@ -45,6 +45,8 @@ export interface Diagram {
   readonly mostRelevant: ReadonlySet<number>;
   /** The first step that differs in another version of the spec, or null. No filter hides it. */
   readonly differsAt: number | null;
+  /** The step after which the loop of a lasso begins, or null. */
+  readonly loopTo: number | null;
 }
 
 export function diagramOf(
@@ -78,6 +80,7 @@ export function diagramOf(
     chain,
     mostRelevant: mostRelevant(steps, chain, failure),
     differsAt,
+    loopTo: failure?.ending?.loopTo ?? null,
   };
 }
 
@@ -169,7 +172,7 @@ function overtakenOf(copies: readonly MessageCopy[]): Set<number> {
 export interface DiagramFilter {
   /** The lanes to hide. A step is hidden too if it involves only hidden lanes. */
   readonly hiddenLanes: ReadonlySet<string>;
-  /** Shows only the main steps of the causal chain. If the chain is unknown, shows the steps marked `relevant`. */
+  /** Shows only the key steps. */
   readonly causeOnly: boolean;
 }
 
@@ -178,15 +181,19 @@ export function shownSteps(steps: readonly TraceStep[], diagram: Diagram, filter
   const { hiddenLanes, causeOnly } = filter;
   return Array.from(steps.keys()).filter((at) => {
     if (at === 0 || at === steps.length - 1) return true;
-    const { step, relevant } = steps[at];
-    if (step === diagram.differsAt) return true;
-    // No causes are computed among the given steps, which have the numbers up to 0.
-    if (causeOnly && step > 0 && !(diagram.chain.size > 0 ? diagram.mostRelevant.has(step) : relevant))
-      return false;
+    if (steps[at].step === diagram.differsAt) return true;
+    if (causeOnly && !isKeyStep(steps[at], diagram)) return false;
     const { concerns, lane } = diagram.marks[at];
     const all = concerns.size === 0 && lane !== null ? [lane] : [...concerns];
     return all.length === 0 || all.some((one) => !hiddenLanes.has(one));
   });
+}
+
+/** The key steps are the whole loop, and the main steps of the causal chain. If that is unknown, the marked steps replace it. */
+function isKeyStep({ step, relevant }: TraceStep, { chain, mostRelevant, loopTo }: Diagram): boolean {
+  // No causes are computed among the given steps, which have the numbers up to 0.
+  if (step <= 0 || (loopTo !== null && step > loopTo)) return true;
+  return chain.size > 0 ? mostRelevant.has(step) : relevant;
 }
 
 /** Returns the row of a step's position. For a hidden step, returns a value between two rows, such as 2.5. */

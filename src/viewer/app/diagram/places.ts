@@ -56,11 +56,13 @@ export function courseOf(line: MessageLine, { fate, to, row, place }: LineBranch
   const { from, side, track, start } = line;
   const x = places.trackOf(from, side, track);
   const tip = places.xOf(to) + side * HEAD_ROOM * (to === from ? 0.75 : -1);
+  // A lost message ends in the last gap before its receiver, so that its cross lies on no lane that it passes.
+  const gapStart = Math.abs(to - from) > 1 ? places.xOf(to - side) + side * HEAD_ROOM : x;
   return {
     x,
     y: places.yOf(start) + (Number.isInteger(start) ? SHOULDER : -places.rowHeight / 4),
     end: places.yOf(row) + Math.min(place, PLACE_MAX) * PLACE,
-    last: fate === "lost" ? (x + tip) / 2 : tip,
+    last: fate === "lost" ? (gapStart + tip) / 2 : tip,
     inwards: to === from ? (-side as LaneSide) : side,
   };
 }

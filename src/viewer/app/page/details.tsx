@@ -10,7 +10,7 @@ import { nodeTables } from "../../../report/node-table.ts";
 import { notation } from "../../../report/notation.ts";
 import { Icon } from "../diagram/shapes.tsx";
 import type { UiState } from "../ui-state.ts";
-import { messageTexts, summaryOf } from "../words.ts";
+import { messageTexts, otherSteps, summaryOf } from "../words.ts";
 import { NodesTable } from "./nodes-table.tsx";
 import { Change, StatePanel } from "./state-tree.tsx";
 import { StepLink, withLinks } from "./story.tsx";
@@ -281,9 +281,8 @@ function EnabledPanel({ ui }: { readonly ui: UiState }) {
   const before = ui.before.value;
   if (step === null || ui.reports === null || ui.trace.value.omitsEnabled) return null;
   const isLast = ui.position.value === ui.steps.value.length - 1;
-  const next = ui.steps.value[ui.position.value + 1]?.action;
-  const instead = before?.enabled.filter((text) => text !== step.action);
-  const afterwards = step.enabled.filter((text) => text !== next);
+  const instead = before && otherSteps(before, step);
+  const afterwards = otherSteps(step, ui.steps.value[ui.position.value + 1]);
   const when = isLast ? "After the last step" : "In the initial state";
   return (
     <section class="panel enabled" aria-labelledby="enabled-title">

@@ -76,8 +76,7 @@ export function liveKeys(source: LiveSource): KeyBinding[] {
       shown: "1 … 9",
       meaning: "take the step with this number",
       act: (v, key) => {
-        const choice = source.state.value.choices.at(Number(key) - 1);
-        if (choice !== undefined && v.position.value === v.steps.value.length - 1) source.pick(choice.index);
+        if (v.position.value === v.steps.value.length - 1) source.pickListed(Number(key) - 1);
       },
     },
     {

@@ -1,6 +1,7 @@
 /** The panel of a live page, in which the user picks the next step, goes back, or jumps to a violation. */
 
 import { useState } from "preact/hooks";
+import type { ViolationKind } from "../../../engine/step/trace.ts";
 import type { LiveSource } from "../live.ts";
 import type { UiState } from "../ui-state.ts";
 import { CopyButton } from "./copy-button.tsx";
@@ -41,9 +42,7 @@ function Failures({ ui, source }: LiveProps) {
     <>
       {here.map(({ property, instance, kind }) => (
         <p key={property + instance} class="violated" role="alert">
-          {kind === "deadlock"
-            ? "This is a deadlock."
-            : `${property}${instance} ${kind === "invariant" || kind === "step" ? "is violated" : "fails"} here.`}{" "}
+          {failureText(kind, property + instance)}{" "}
           {atEnd && property !== failures[0].property && (
             <button type="button" aria-label={`Show ${property}`} onClick={() => source.goTo(path, property)}>
               Show
@@ -53,6 +52,12 @@ function Failures({ ui, source }: LiveProps) {
       ))}
     </>
   );
+}
+
+function failureText(kind: ViolationKind, name: string): string {
+  if (kind === "deadlock") return "This is a deadlock.";
+  if (kind === "temporal") return `${name} is violated if this behaviour continues forever.`;
+  return `${name} ${kind === "invariant" || kind === "step" ? "is violated" : "fails"} here.`;
 }
 
 function BackHere({ ui, source }: LiveProps) {
@@ -137,7 +142,7 @@ function Tools({ ui, source }: LiveProps) {
       <button type="button" disabled={!source.state.value.canGoBack} onClick={() => source.back()}>
         Back one step
       </button>
-      <CopyButton label="Copy link" text={() => source.link()} ui={ui} />
+      <CopyButton label="Copy link" text={() => new URL(ui.addressAt(ui.position.value), location.href).href} ui={ui} />
       <button type="button" onClick={() => void download(source)}>
         Download scenario
       </button>

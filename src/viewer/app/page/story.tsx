@@ -1,13 +1,14 @@
 /** The summary at the top of the page: the failed property, its meaning, and the steps that led to the failure. */
 import type { ComponentChildren } from "preact";
 import { meaningOf } from "../../../engine/step/trace.ts";
-import { addressOf } from "../link.ts";
 import type { UiState } from "../ui-state.ts";
+import { sizeText } from "../words.ts";
 
 export function Story({ ui }: { readonly ui: UiState }) {
   const { title, failure } = ui.trace.value;
   const [, what = title, place = ""] = /^(.*?)( \((?:(?! \().)+:\d+\))?$/s.exec(title)!;
   const meaning = failure === null ? "" : meaningOf(failure, ui.snapshot.value.subject.meanings);
+  const size = ui.steps.value.length === 0 ? "" : sizeText(ui.snapshot.value.subject);
   const story = failure?.story?.join(" ") ?? "";
   return (
     <section class={failure === null ? "story" : "story failed"} aria-label="What happened">
@@ -15,6 +16,7 @@ export function Story({ ui }: { readonly ui: UiState }) {
         {what}
         <span class="place">{place}</span>
       </p>
+      {size !== "" && <p class="size">With {size}</p>}
       {meaning !== "" && <p class="meaning">{meaning}</p>}
       {failure !== null && failure.message !== "" && <p class="message">{failure.message}</p>}
       {story !== "" && <p>{withLinks(ui, story)}</p>}
@@ -47,7 +49,7 @@ export function StepLink({ ui, step, label, children }: StepLinkProps) {
   const at = ui.steps.value.findIndex((one) => one.step === step);
   return (
     <a
-      href={addressOf({ trace: ui.traceAt.value, step: at - ui.origin.value }, ui.snapshot.value.opened)}
+      href={ui.addressAt(at)}
       title={label}
       aria-label={label}
       onClick={(event) => {

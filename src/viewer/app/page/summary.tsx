@@ -1,5 +1,5 @@
 /** The verdict and its limits, in the words of the terminal; see report/text/summary.ts. */
-import { isOfReplay, type SummaryLine, withoutParagraph } from "../../../report/outcome.ts";
+import { isOfReplay, type SummaryLine, withoutRepetition } from "../../../report/outcome.ts";
 import type { UiState } from "../ui-state.ts";
 
 /** Whether the summary is always shown. A counterexample is valid whatever the limits are, so they may be folded away. */
@@ -9,7 +9,7 @@ export function showsSummary(ui: UiState): boolean {
 }
 
 export function Summary({ ui }: { readonly ui: UiState }) {
-  const lines = withoutParagraph(ui.snapshot.value.subject.summary ?? [], ui.trace.value.title);
+  const lines = withoutRepetition(ui.snapshot.value.subject.summary ?? [], ui.trace.value.title);
   return showsSummary(ui) ? <SummaryList lines={lines} /> : null;
 }
 
