@@ -1,0 +1,66 @@
+/** The cells of the table of sizes, for the terminal and the pages. */
+
+import { grouped, plural } from "../../base/text/layout.ts";
+import type { SizeRow } from "../sizes.ts";
+
+export interface SizeCells {
+  readonly head: string[];
+  readonly rows: string[][];
+}
+
+const METHODS: Partial<Record<SizeRow["role"], string>> = {
+  "bug-finder": "in random runs",
+  progress: "in random runs",
+};
+
+/** Each parameter that differs has a column. Beyond `columnsMax`, those that the fewest rows change share one. */
+export function sizeTable(rows: readonly SizeRow[], columnsMax = Infinity): SizeCells {
+  const differing = differingParameters(rows);
+  const changeCount = (name: string): number => rows.filter((row) => isUnusual(row, name, rows)).length;
+  const byChanges = differing.toSorted((a, b) => changeCount(b) - changeCount(a));
+  const shared = differing.filter((name) => byChanges.indexOf(name) >= columnsMax);
+  const own = differing.filter((name) => !shared.includes(name));
+  const sharedCell = (row: SizeRow): string =>
+    shared.flatMap((name) => (isUnusual(row, name, rows) ? `${name}=${valueIn(row, name)}` : [])).join(", ");
+  return {
+    head: [...own, ...(shared.length === 0 ? [] : ["also with"]), "states", "checked"],
+    rows: rows.map((row) => [
+      ...own.map((name) => valueIn(row, name)),
+      ...(shared.length === 0 ? [] : [sharedCell(row)]),
+      countInWords(row),
+      checkedInRow(row),
+    ]),
+  };
+}
+
+export function differingParameters(rows: readonly SizeRow[]): string[] {
+  const names = new Set(rows.flatMap(({ parameters }) => Object.keys(parameters)));
+  const searched = rows.filter(({ outcome }) => outcome !== "skipped");
+  const valuesOf = (name: string): string[] =>
+    rows.flatMap((row) => (searched.includes(row) || name in row.parameters ? valueIn(row, name) : []));
+  return [...names].filter((name) => new Set(valuesOf(name)).size > 1);
+}
+
+/** A standard fault is a parameter only where it is on. A skipped row has only the values that it changes. */
+function valueIn({ parameters, outcome }: SizeRow, name: string): string {
+  return String(parameters[name] ?? (outcome === "skipped" ? "" : 0));
+}
+
+/** Whether a value differs from that of the main size. */
+function isUnusual(row: SizeRow, name: string, rows: readonly SizeRow[]): boolean {
+  const main = rows.find(({ role }) => role === "main" || role === "reduced") ?? rows[0];
+  return valueIn(row, name) !== "" && valueIn(row, name) !== valueIn(main, name);
+}
+
+function countInWords({ size }: SizeRow): string {
+  if (size === undefined) return "";
+  return size.unit === "state" ? grouped(size.count) : plural(size.count, size.unit);
+}
+
+/** Says what a row has checked if it holds, and otherwise how it has ended. */
+export function checkedInRow({ outcome, scope, role, because, reachedLimit }: SizeRow): string {
+  if (outcome === "holds") return scope ?? "everything";
+  if (outcome === "skipped") return `skipped: ${because}`;
+  if (outcome !== "nothing-found") return outcome.replace("-", " ").toUpperCase();
+  return `no bug found${METHODS[role] ? ` ${METHODS[role]}` : reachedLimit ? ", unfinished" : ""}`;
+}
