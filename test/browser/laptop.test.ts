@@ -16,6 +16,18 @@ export default defineSpec({ name: "counters", model(m) {
   m.invariant("NoY", (s) => s.get(y) === 0);
 } });`;
 
+const SIZED = `import { defineSpec, integer } from "dscheck";
+export default defineSpec({
+  name: "sized",
+  parameters: { most: integer({ default: 1, max: 3, meaning: "the last value" }), least: integer({ default: 0, max: 0, meaning: "the first value" }) },
+  checks: [{ parameters: { most: 3 } }],
+  model(m, p) {
+    const x = m.cell("x", p.least);
+    m.action("Next", (s) => s.set(x, (s.get(x) + 1) % (p.most + 1)));
+    m.invariant("Small", (s) => s.get(x) < 4);
+  },
+});`;
+
 const scratch = new Scratch();
 const pathOf = (name: string): string => join(scratch.directory, name);
 const pages: Page[] = [];
@@ -39,6 +51,7 @@ beforeAll(async () => {
   run("pass", [...raft, "--nodes", "2"], ["html", "json"]);
   run("bug", [...raft, "--set", "bug=prev-not-checked"], ["html", "json"]);
   scratch.write("counters.ts", COUNTERS);
+  run("sized", [scratch.write("sized.ts", SIZED), "--workers", "1"], ["html", "json"]);
   replay("met", Array(10).fill("X"), "holds");
   replay("unmet", ["X", "X"], "violated:NoY");
   replay("long", [...Array(26).fill("X"), "Y"], "violated:NoY");
@@ -67,14 +80,10 @@ async function expectInView(locator: Locator): Promise<void> {
 
 const atStep = (page: Page, step: number) => page.locator(".count", { hasText: `step ${step} of` }).waitFor();
 
-/** The terminal prints a size as a row of a table, and the page as a sentence. */
-const asInTable = (text: string) =>
-  text.replace(/^(holds|skipped)(?: \(([^)]*)\))?:(?! met$)/, "$1 $2").replace("  ", " ");
-
 /** Returns the paragraphs of the summary, after it has compared each with the terminal. */
 async function summaryOf(page: Page, name: string): Promise<string> {
-  const paragraphs = await page.locator(".summary dd").allInnerTexts();
-  for (const text of paragraphs) expect(printed.get(name)).toContain(asInTable(text));
+  const paragraphs = await page.locator(".summary dd:not(.sizes)").allInnerTexts();
+  for (const text of paragraphs) expect(printed.get(name)).toContain(text);
   await expectInView(page.locator(".summary"));
   return paragraphs.join("\n");
 }
@@ -87,6 +96,25 @@ describe("the result", () => {
     expect(await summaryOf(page, "pass")).toMatch(
       /properties hold.*not checked.*TwoLeaders.*nodes=2.*shortcuts.*No faults were injected/s,
     );
+  });
+
+  test.each(["its page", "its JSON report"])("a pass has a table of its sizes in %s", async (source) => {
+    const page = await open(source === "its page" ? "sized" : "met");
+    if (source !== "its page") await page.setInputFiles("input[type=file]", pathOf("sized.json"));
+    const table = page.getByRole("table", { name: "The sizes of the model" });
+    await expectInView(table);
+    expect(await table.getByRole("columnheader").allInnerTexts()).toEqual(["most", "states", "checked"]);
+    const rows = await table.locator("tbody tr").allInnerTexts();
+    expect(rows).toEqual(expect.arrayContaining(["1\t2\teverything", "3\t4\teverything"]));
+    await page.getByRole("button", { name: "Copy the command" }).click();
+    await page.getByRole("button", { name: "Copied" }).waitFor();
+    expect(await page.evaluate("navigator.clipboard.readText()")).toMatch(/^npx dscheck \S*sized\.ts$/);
+  });
+
+  test("the skipped sizes of a pass unfold, with their reasons", async () => {
+    const page = await open("pass");
+    await page.getByText(/^\d+ skipped sizes$/).click();
+    expect(await page.locator(".sizes details").innerText()).toMatch(/^nodes=5.*: .*nodes/m);
   });
 
   test("a replay that meets its claim says so, and names no violation", async () => {
@@ -152,6 +180,12 @@ test("a reload keeps the theme", async () => {
 });
 
 describe("a counterexample", () => {
+  test("has its size under the title", async () => {
+    expect(await (await open("bug")).locator(".title + .size").innerText()).toMatch(
+      /^With nodes=3, .*bug=prev-not-checked/,
+    );
+  });
+
   test("each earlier step has its changes in view, and not the values of the last state", async () => {
     const page = await open("bug");
     for (let step = 9; step >= 1; step--) {

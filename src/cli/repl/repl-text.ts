@@ -4,7 +4,7 @@ import { columns, hang, hangProse, plural } from "../../base/text/layout.ts";
 import { logLine } from "../../base/text/printable.ts";
 import { type Itf, meaningOf, type TraceMessage, type ViolationKind } from "../../engine/step/trace.ts";
 import { scenarioOf } from "../../report/claim.ts";
-import type { ShownFailure, ShownRun } from "../../report/formats/page-data.ts";
+import type { FailureNow, ShownRun } from "../../report/formats/page-data.ts";
 import { format, formatMessage, MESSAGE_WORDS } from "../../report/itf.ts";
 import { useNotation } from "../../report/notation.ts";
 import {
@@ -49,7 +49,7 @@ export function replText(run: ShownRun, { paint, width }: Pick<TextOptions, "pai
 
   /** Describes what the last step violated or reached, and any limit that it hit. `before` is the preceding state. */
   function news(now: StateAnswer, before: StateAnswer | null): string[] {
-    const isOld = ({ kind, property }: ShownFailure): boolean =>
+    const isOld = ({ kind, property }: FailureNow): boolean =>
       before?.failures.some((one) => one.kind === kind && one.property === property) === true;
     const still = now.failures.filter(isOld).map(({ property }) => property);
     const reached = now.reached.filter((name) => before?.reached.includes(name) !== true);
@@ -71,7 +71,7 @@ export function replText(run: ShownRun, { paint, width }: Pick<TextOptions, "pai
     ];
   }
 
-  function failureLines(failure: ShownFailure, { steps }: StateAnswer): string[] {
+  function failureLines(failure: FailureNow, { steps }: StateAnswer): string[] {
     const violation = { ...failure, trace: steps };
     const meaning = meaningOf(failure, run.meanings);
     return [

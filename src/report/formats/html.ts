@@ -108,7 +108,9 @@ function snapshotOf(input: ReportInput): Snapshot {
       ...(run.atDefault && { atDefault: run.atDefault }),
       verdict: outcomeOf(input),
       summary,
-      facts: input.replay === undefined ? factsOfSearch(input) : [],
+      ...(run.sizes && { sizeRows: run.sizes.rows }),
+      // An error before the search has no statistics.
+      facts: input.replay === undefined && result.workers > 0 ? factsOfSearch(input) : [],
     },
     traces: traces.length > 0 ? traces : [{ title: leadOf(summary), steps: [], failure: null }],
   };

@@ -17,7 +17,7 @@ import { countFacts } from "../counts.ts";
 import { doubtsInWords } from "../doubts.ts";
 import { afterLast, fairRows, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { inNotation, stepName } from "../notation.ts";
-import { leadOf, outcomeWords, type SummaryLine, withoutParagraph } from "../outcome.ts";
+import { leadOf, outcomeWords, type SummaryLine, withoutRepetition } from "../outcome.ts";
 import { placeOf } from "../run-info.ts";
 import { repositoryPath, type SourceRoot } from "../source-root.ts";
 import { storyOf } from "../story.ts";
@@ -99,7 +99,7 @@ function head(input: ReportInput, room: number, hasFailed: boolean): string {
       ? []
       : [["Expected", `${code(expected.outcome)}: ${expected.met ? "met" : "**not met**"}`]]),
     ...(replay === undefined ? countFacts(result) : []).map(({ label, value }) => [capital(label), value]),
-    ...summaryRows(withoutParagraph(summary, lead)),
+    ...summaryRows(withoutRepetition(summary, lead)),
   ];
   const doubts = noteParagraphs({ run });
   const shown = rowsWithin(doubts, room, (text) => text);

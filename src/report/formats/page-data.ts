@@ -3,6 +3,7 @@
 import type { Cause, TraceStep, Violation } from "../../engine/step/trace.ts";
 import type { ResultKind, SummaryLine } from "../outcome.ts";
 import type { RunInfo } from "../run-info.ts";
+import type { SizeRow } from "../sizes.ts";
 
 /** The fields of a run that a page shows. */
 export type ShownRun = Pick<
@@ -25,18 +26,24 @@ export type PageHeader = ShownRun & {
   readonly verdict: ResultKind | null;
   /** The result and its limits. Absent on a live page, and in the links of 0.10.0 and earlier. */
   readonly summary?: readonly SummaryLine[];
+  /** The rows of a check that has searched several sizes. The parameters and the facts are those of the reported row. */
+  readonly sizeRows?: readonly SizeRow[];
   /** Statistics of the search, such as `distinct states`, in display order. */
   readonly facts: readonly { readonly label: string; readonly value: string }[];
 };
 
-/** The violation at the end of a trace. */
-export interface ShownFailure
+/** The violation at the end of a trace, as far as a live page knows it. */
+export interface FailureNow
   extends Pick<
     Violation,
     "kind" | "property" | "instance" | "message" | "explanation" | "reads" | "location" | "ending"
   > {
   /** Sentences that explain the failure; see report/story.ts. Absent if the causes were not computed. */
   readonly story?: readonly string[];
+}
+
+/** The violation at the end of a trace. */
+export interface ShownFailure extends FailureNow {
   /** The earlier changes that a later step or the failure depended on. Absent if the causes were not computed. */
   readonly causes?: readonly Pick<Cause, "step" | "what" | "by">[];
   /** The first step that differs in another version of the spec. Absent if none is known. */

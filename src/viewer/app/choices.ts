@@ -6,7 +6,7 @@ import { changeText } from "./diagram/lanes.ts";
 import { messageTexts } from "./words.ts";
 
 /** An offer as the live panel lists it. */
-export interface Choice extends StepOption {
+export interface ListedStep extends StepOption {
   /** The position among all offers, which `pick` takes. */
   readonly index: number;
   /** Short badges. */
@@ -17,7 +17,7 @@ export function choiceOf(
   offer: StepOption,
   wasTaken: boolean,
   networks: readonly string[],
-): Omit<Choice, "index"> {
+): Omit<ListedStep, "index"> {
   const { repeats } = offer;
   const notes = [
     ...(wasTaken ? ["taken before"] : []),

@@ -21,7 +21,7 @@ import {
   type StateAnswer,
   type StatusAnswer,
 } from "../explore/api.ts";
-import { type Choice, choiceOf } from "./choices.ts";
+import { choiceOf, type ListedStep } from "./choices.ts";
 
 /** An error to show to the user, usually from the server. */
 export class AskError extends Error {}
@@ -62,7 +62,7 @@ const RELOADED_ELSEWHERE = "The spec was reloaded in another tab";
 /** The data of the explore bar and the live panel. */
 export interface ExplorerState extends StateAnswer {
   /** The offers that match `filter`. */
-  readonly choices: readonly Choice[];
+  readonly choices: readonly ListedStep[];
   readonly filter: string;
   /** Whether there is a step to undo, or another initial state to pick. */
   readonly canGoBack: boolean;

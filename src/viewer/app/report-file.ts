@@ -59,6 +59,7 @@ export function snapshotOfReport(text: string): Snapshot {
       meanings: Object.fromEntries(violations.map(({ property, meaning }) => [property, meaning])),
       verdict,
       summary,
+      ...(report.sizes && { sizeRows: report.sizes }),
       facts: countFacts(report),
     },
     traces,

@@ -6,13 +6,11 @@ import { broadcasts, broadcastText } from "../../report/broadcasts.ts";
 import { changesBesideMessages, changesOf } from "../../report/changes.ts";
 import type { PageHeader } from "../../report/formats/page-data.ts";
 import { formatMessage, MESSAGE_WORDS, recordFields } from "../../report/itf.ts";
-import { afterLast } from "../../report/lasso.ts";
 import { viewsFirst } from "../../report/library.ts";
 import { networksIn } from "../../report/messages.ts";
 import { notation } from "../../report/notation.ts";
 import type { StepMarkKind } from "./diagram/diagram.ts";
 import { changeText } from "./diagram/lanes.ts";
-import type { UiState } from "./ui-state.ts";
 
 const CHANGE_LENGTH_USUAL = 32;
 
@@ -87,13 +85,6 @@ export function announcementOf(
     ),
     changes === 0 ? "No value changed." : `${changes} ${changes === 1 ? "value" : "values"} changed.`,
   ].join(" ");
-}
-
-/** Describes a lasso's loop for a screen reader. Returns "" unless `at` is the last step of a lasso. */
-export function endingText(ui: UiState, at: number): string {
-  const ending = ui.trace.value.failure?.ending;
-  const last = ui.last.value;
-  return ending === undefined || at !== ui.origin.value + last ? "" : ` Then ${afterLast(ending, last)}.`;
 }
 
 export function marksText(step: TraceStep, at: number, look: StepMarkKind): string {

@@ -5,7 +5,7 @@
 
 import type { TraceStep, Violation } from "../../engine/step/trace.ts";
 import type { StateChange } from "../../report/changes.ts";
-import type { ShownFailure, ShownRun } from "../../report/formats/page-data.ts";
+import type { FailureNow, ShownRun } from "../../report/formats/page-data.ts";
 import type { SummaryLine } from "../../report/outcome.ts";
 
 /** A path through the model, as 0-based indexes: which initial state, then which successor at each step. */
@@ -95,7 +95,7 @@ export interface StateAnswer {
   readonly steps: readonly TraceStep[];
   readonly title: string;
   /** The failures in the last state. The one that the request names comes first. */
-  readonly failures: readonly ShownFailure[];
+  readonly failures: readonly FailureNow[];
   /** The failures before the last state, in the order of the steps. */
   readonly earlier: readonly EarlierFailure[];
   readonly initialCount: number;

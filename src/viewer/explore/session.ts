@@ -17,7 +17,7 @@ import type { ItfState, Place, StepChoice, TraceStep, ViolationKind } from "../.
 import { BLANK_STEP, writersOf } from "../../engine/step/trace.ts";
 import { actionStep, operationsOf, traceStep } from "../../engine/step/trace-step.ts";
 import { changesBesideMessages, changesOf } from "../../report/changes.ts";
-import type { ShownFailure } from "../../report/formats/page-data.ts";
+import type { FailureNow } from "../../report/formats/page-data.ts";
 import { format, formatMessage } from "../../report/itf.ts";
 import { headline } from "../../report/text/trace-text.ts";
 import { SpecError } from "../../spec/errors.ts";
@@ -87,7 +87,7 @@ export class ExploreSession {
   readonly #failures = new WeakMap<Successor | Parts, readonly Omit<EarlierFailure, "step">[]>();
   readonly #states = new WeakMap<Parts, ItfState>();
   /** The failures that only a search can find, such as a lasso: by the text of their path, and then by their name. */
-  readonly #searched = new Map<string, Map<string, ShownFailure>>();
+  readonly #searched = new Map<string, Map<string, FailureNow>>();
 
   /** Throws a SpecError if the spec has no initial state, or if computing one fails. */
   constructor(model: Model, options: SessionOptions) {
@@ -130,7 +130,7 @@ export class ExploreSession {
     const actions = made.map(({ instance }) => instance.action.name);
     const label = made.length === 0 ? null : this.#stepper.labelOf(made.at(-1)!);
     const failures = findingsAt(this.#stepper, { states, actions, label }).map(
-      ({ kind, name, instance, message, explanation, reads, location }): ShownFailure => ({
+      ({ kind, name, instance, message, explanation, reads, location }): FailureNow => ({
         kind,
         property: name,
         instance,
@@ -239,7 +239,7 @@ export class ExploreSession {
   }
 
   /** Records a failure that the last state of its path does not show. `describe` then lists it for that path. */
-  addFailure(path: ChoiceSequence, failure: ShownFailure): void {
+  addFailure(path: ChoiceSequence, failure: FailureNow): void {
     const placed = { ...failure, location: this.#options.placeOf(failure.location) };
     this.#searched.getOrInsert(pathText(path), new Map()).set(failure.property + failure.instance, placed);
   }
@@ -359,7 +359,7 @@ export class ExploreSession {
     });
   }
 
-  #title(failure: ShownFailure, { states, made }: FollowedPath): string {
+  #title(failure: FailureNow, { states, made }: FollowedPath): string {
     // `headline` needs a trace, although it uses only the trace's length.
     const trace = states.map((parts, at) => this.#step(at, made[at - 1] ?? null, parts));
     return headline({ ...failure, trace });

@@ -35,6 +35,13 @@ export function EndingRow({ ui, rowHeight, middle }: EndingProps) {
   );
 }
 
+/** Describes a lasso's loop for a screen reader. Returns "" unless `at` is the last step of a lasso. */
+export function endingText(ui: UiState, at: number): string {
+  const ending = ui.trace.value.failure?.ending;
+  const last = ui.last.value;
+  return ending === undefined || at !== ui.origin.value + last ? "" : ` Then ${afterLast(ending, last)}.`;
+}
+
 function Back({ from, to, height }: { readonly from: number; readonly to: number; readonly height: number }) {
   const path = `M${TIP + 4} ${from}H${UP + CORNER}Q${UP} ${from} ${UP} ${from - CORNER}V${to + CORNER}Q${UP} ${to} ${UP + CORNER} ${to}H${TIP - 4}`;
   return (

@@ -3,9 +3,10 @@
 import { type ComponentChildren, render } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { DiagramPanel } from "../diagram/diagram-panel.tsx";
+import { endingText } from "../diagram/ending.tsx";
 import { followTheme } from "../theme.ts";
 import type { UiState } from "../ui-state.ts";
-import { announcementOf, endingText } from "../words.ts";
+import { announcementOf } from "../words.ts";
 import { Details } from "./details.tsx";
 import { Header, Toolbar } from "./header.tsx";
 import { type KeyBinding, listenToKeys } from "./keys.ts";

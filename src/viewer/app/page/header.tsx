@@ -32,7 +32,7 @@ export function Header({ ui }: { readonly ui: UiState }) {
           <details class="about">
             <summary title="The command, parameters, bounds and counts">Run details</summary>
             <Facts subject={subject} />
-            {!showsSummary(ui) && <SummaryList lines={subject.summary ?? []} />}
+            {!showsSummary(ui) && <SummaryList lines={subject.summary ?? []} sizes={subject.sizeRows} />}
           </details>
         )}
         {subject.command !== "" && (
@@ -157,10 +157,14 @@ function Facts({ subject }: { readonly subject: PageHeader }) {
 }
 
 function factsOf(subject: PageHeader): { readonly label: string; readonly value: ComponentChildren }[] {
-  const { command, parameters, facts, version } = subject;
+  const { command, parameters, facts, sizeRows = [], version } = subject;
+  const row = sizeRows.length > 1 ? sizeRows.find(({ isReported }) => isReported) : undefined;
   const settings = Object.entries(parameters).map(([name, value]) => `${name}=${value}`);
   return [
     ...(command === "" ? [] : [{ label: "command", value: <code>{command}</code> }]),
+    ...(row === undefined
+      ? []
+      : [{ label: "size", value: `the values below describe only the search with ${row.label}` }]),
     { label: "parameters", value: settings.length === 0 ? "none" : settings.join("  ") },
     ...facts,
     { label: "dscheck", value: version },

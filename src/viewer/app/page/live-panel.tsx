@@ -142,7 +142,11 @@ function Tools({ ui, source }: LiveProps) {
       <button type="button" disabled={!source.state.value.canGoBack} onClick={() => source.back()}>
         Back one step
       </button>
-      <CopyButton label="Copy link" text={() => new URL(ui.addressAt(ui.position.value), location.href).href} ui={ui} />
+      <CopyButton
+        label="Copy link"
+        text={() => new URL(ui.addressAt(ui.position.value), location.href).href}
+        ui={ui}
+      />
       <button type="button" onClick={() => void download(source)}>
         Download scenario
       </button>
