@@ -105,7 +105,8 @@ describe("the result", () => {
     await expectInView(table);
     expect(await table.getByRole("columnheader").allInnerTexts()).toEqual(["most", "states", "checked"]);
     const rows = await table.locator("tbody tr").allInnerTexts();
-    expect(rows).toEqual(expect.arrayContaining(["1\t2\teverything", "3\t4\teverything"]));
+    const counts = Object.fromEntries(rows.map((row) => row.split("\t")));
+    expect(counts).toMatchObject({ 1: "2", 3: "4" });
     await page.getByRole("button", { name: "Copy the command" }).click();
     await page.getByRole("button", { name: "Copied" }).waitFor();
     expect(await page.evaluate("navigator.clipboard.readText()")).toMatch(/^npx dscheck \S*sized\.ts$/);

@@ -13,22 +13,23 @@ const METHODS: Partial<Record<SizeRow["role"], string>> = {
   progress: "in random runs",
 };
 
-/** Each parameter that differs has a column. Beyond `columnsMax`, those that the fewest rows change share one. */
+/** Each parameter that differs has a column. Beyond `columnsMax`, those that the fewest rows change share one, but `nodes` never does. */
 export function sizeTable(rows: readonly SizeRow[], columnsMax = Infinity): SizeCells {
   const differing = differingParameters(rows);
   const changeCount = (name: string): number => rows.filter((row) => isUnusual(row, name, rows)).length;
-  const byChanges = differing.toSorted((a, b) => changeCount(b) - changeCount(a));
+  const rankOf = (name: string): number => (name === "nodes" ? rows.length : changeCount(name));
+  const byChanges = differing.toSorted((a, b) => rankOf(b) - rankOf(a));
   const shared = differing.filter((name) => byChanges.indexOf(name) >= columnsMax);
   const own = differing.filter((name) => !shared.includes(name));
   const sharedCell = (row: SizeRow): string =>
-    shared.flatMap((name) => (isUnusual(row, name, rows) ? `${name}=${valueIn(row, name)}` : [])).join(", ");
+    shared.flatMap((name) => (isUnusual(row, name, rows) ? `${name}=${valueIn(row, name)}` : [])).join(" ");
   return {
     head: [...own, ...(shared.length === 0 ? [] : ["also with"]), "states", "checked"],
     rows: rows.map((row) => [
       ...own.map((name) => valueIn(row, name)),
       ...(shared.length === 0 ? [] : [sharedCell(row)]),
       countInWords(row),
-      checkedInRow(row),
+      checkedInRow(row) + (row.role === "main" || row.role === "reduced" ? " (main)" : ""),
     ]),
   };
 }
@@ -58,7 +59,7 @@ function countInWords({ size }: SizeRow): string {
 }
 
 /** Says what a row has checked if it holds, and otherwise how it has ended. */
-export function checkedInRow({ outcome, scope, role, because, reachedLimit }: SizeRow): string {
+function checkedInRow({ outcome, scope, role, because, reachedLimit }: SizeRow): string {
   if (outcome === "holds") return scope ?? "everything";
   if (outcome === "skipped") return `skipped: ${because}`;
   if (outcome !== "nothing-found") return outcome.replace("-", " ").toUpperCase();
