@@ -41,7 +41,7 @@ const LASTING = {
   ],
   "it describes the thread or process": [
     "check/command-line/unwritten.ts unwritten",
-    "check/doubts/note-log.ts printed",
+    "check/doubts/doubt-log.ts printed",
     "check/run/process-program.ts directory",
     "check/run/process-program.ts stopping",
     "check/run/process.ts running",

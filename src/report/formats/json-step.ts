@@ -23,7 +23,13 @@ export interface ReportedStep
     Partial<
       Pick<
         TraceStep,
-        "location" | "arguments" | "fault" | "relevant" | "operations" | (typeof MESSAGE_WORDS)[number]
+        | "location"
+        | "arguments"
+        | "fault"
+        | "relevant"
+        | "operations"
+        | "recorded"
+        | (typeof MESSAGE_WORDS)[number]
       >
     > {
   /** The kind of fault; absent if the step is not a fault. */
@@ -62,6 +68,7 @@ export function reportedStep(
     lost: step.lost,
     doubled: step.doubled,
     ...(step.operations && { operations: step.operations }),
+    ...(step.recorded && { recorded: step.recorded }),
     changed: changedByPath(trace[at - 1].state, step.state, networks),
     ...(Object.keys(lists).length === 0 ? {} : { lists }),
     ...state,
