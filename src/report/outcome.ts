@@ -60,10 +60,3 @@ export function leadOf(summary: readonly SummaryLine[]): string {
 export function withoutRepetition(summary: readonly SummaryLine[], heading: string): SummaryLine[] {
   return summary.filter(({ text }) => text.some((one) => one !== heading));
 }
-
-/** Returns the lines without a paragraph that the reader has already seen as a heading. */
-export function withoutParagraph(summary: readonly SummaryLine[], paragraph: string): SummaryLine[] {
-  return summary
-    .map(({ label, text }) => ({ label, text: text.filter((one) => one !== paragraph) }))
-    .filter(({ text }) => text.length > 0);
-}

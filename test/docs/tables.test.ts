@@ -35,12 +35,12 @@ test("the manual lists every report format", () => {
   expect(namesIn(section)).toEqual(Object.keys(REPORT_KINDS).sort());
 });
 
-test("the manual lists every kind of doubt that note() or a search's result raises", () => {
+test("the manual lists every kind of doubt that raiseDoubt() or a search's result raises", () => {
   const sources = readdirSync(join(ROOT, "src"), { recursive: true, encoding: "utf8" })
     .filter((file) => file.endsWith(".ts"))
     .map((file) => readText(ROOT, join("src", file)));
   const kinds = [
-    ...captured(sources.join(""), /(?<![.\w])note\(\s*"([\w-]+)"/g),
+    ...captured(sources.join(""), /(?<![.\w])raiseDoubt\(\s*"([\w-]+)"/g),
     ...captured(readText(ROOT, "src/report/doubts-of-check.ts"), /\bkind: "([\w-]+)"/g),
   ];
   const listed = namesIn(DOUBTS);

@@ -41,7 +41,10 @@ const FORGOTTEN = `
 
 test("the summary names the values that the property read, and the fault that enabled a step", () => {
   const path = spec(FORGOTTEN);
-  const { stdout } = dscheck([path]);
+  expect(dscheck([path]).stdout.replaceAll(/\s+/g, " ")).toContain(
+    "Cause Step 4, Take(n2), was enabled only because step 3, Crash, set a to 0. States",
+  );
+  const { stdout } = dscheck([path, "--verbose"]);
   expect(stdout.replaceAll(/\s+/g, " ")).toContain(
     "Read Step 5, Learn(n2), set seen[n2] to 1. Step 2, Learn(n1), set seen[n1] to 1. One read these values. " +
       "Step 4, Take(n2), was enabled only because step 3, Crash, set a to 0.",

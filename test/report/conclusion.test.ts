@@ -167,7 +167,7 @@ const withoutEntities = (text: string): string =>
 /** A format of a run gives the text that its reader sees. A format of a trace gives whether it claims a failure. */
 type Reader = { readonly shown: (text: string) => string } | { readonly failure: RegExp };
 
-const FAILURE = /is violated|Deadlock|No progress|has the bug/;
+const FAILURE = /is violated|VIOLATED|DOES NOT REFINE|Deadlock|DEADLOCK|No progress|NO PROGRESS|has the bug/;
 
 /** A new format does not compile without a reader. */
 const READERS: Record<ReportKindName, Reader | "only steps"> = {

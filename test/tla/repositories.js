@@ -88,7 +88,7 @@ function words(text) {
  * @returns {[import("./compare.js").Outcome, string]}
  */
 export function judge(row, { code, output }) {
-  const { states, stopped, violations, error, warnings, uncovered } = JSON.parse(output || "{}");
+  const { states, stopped, violations, error, notes = [], uncovered } = JSON.parse(output || "{}");
   const counts = `${states?.distinct ?? 0} distinct, ${states?.generated ?? 0} generated`;
   if (code === 150) return ["refused", error.message];
   if (stopped && stopped.by !== "depth") return ["unfinished", counts];
@@ -102,7 +102,7 @@ export function judge(row, { code, output }) {
     [ours, theirs] = [violations[0]?.steps, row.steps].map((steps) => `${row.result} after ${steps} steps`);
   if (ours === theirs) return ["exact", ours];
   const both = `${ours}; TLC has ${theirs}`;
-  const reduction = /** @type {{ name: string }[]} */ (warnings).find(({ name }) =>
+  const reduction = /** @type {{ name: string }[]} */ (notes).find(({ name }) =>
     /^(SYMMETRY|VIEW)$/.test(name),
   );
   const cause = uncovered?.length > 0 ? "random draws" : reduction?.name;

@@ -4,10 +4,8 @@ import { switchedOffInWords } from "../../report/assumptions.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchHooks } from "../../search/options.ts";
 import type { Progress } from "../../search/result.ts";
-import type { Bundle } from "../load/bundle.ts";
 import type { Locator } from "../load/source-map.ts";
 import type { CheckedOptions } from "../options/options.ts";
-import { ignoreInWords } from "./after-stop.ts";
 import { shortcutsOffInWords } from "./speed.ts";
 
 /** A search is large once it reaches one of these. Either count takes about five seconds for a variant of Raft. */
@@ -17,45 +15,26 @@ function isLarge({ distinct, countsSets, seconds }: Progress): boolean {
   return distinct >= (countsSets ? LARGE.sets : LARGE.states) || seconds >= LARGE.seconds;
 }
 
-export function advising(
-  hooks: SearchHooks,
-  options: CheckedOptions,
-  bundling: Promise<Bundle>,
-): SearchHooks {
-  return withAdvice(withPlacesInProgress(hooks, bundling), options);
-}
-
+/** Also maps the locations in a worker's hint from the bundle to the source. A worker has none before it has the bundle. */
 export function withAdvice(
   hooks: SearchHooks,
-  { switchedOff }: Pick<CheckedOptions, "switchedOff"> = {},
+  { switchedOff }: Pick<CheckedOptions, "switchedOff">,
+  bundling: Promise<Pick<Locator, "rewrite">>,
 ): SearchHooks {
   const last = switchedOff?.shortcuts.at(-1);
   let advice = last && `${switchedOffInWords(last)} To see that now, run: ${last.command}`;
+  let rewrite = (text: string): string => text;
   return {
     ...hooks,
-    onLoaded(loaded) {
+    async onLoaded(loaded) {
       const run = loaded as RunInfo;
-      advice ??= (run.shortcutRemedies === undefined ? ignoreInWords(run) : shortcutsOffInWords(run)).at(0);
+      if (run.shortcutRemedies !== undefined) advice ??= shortcutsOffInWords(run).at(0);
       hooks.onLoaded?.(loaded);
+      ({ rewrite } = await bundling);
     },
     onProgress(progress) {
-      hooks.onProgress?.(advice !== undefined && isLarge(progress) ? { ...progress, advice } : progress);
+      const placed = { ...progress, growing: rewrite(progress.growing) };
+      hooks.onProgress?.(advice !== undefined && isLarge(progress) ? { ...placed, advice } : placed);
     },
-  };
-}
-
-/** Maps the locations in a worker's advice from the bundle to the source. A worker has no advice before it has the bundle. */
-function withPlacesInProgress(hooks: SearchHooks, bundling: Promise<Pick<Locator, "rewrite">>): SearchHooks {
-  let rewrite = (text: string): string => text;
-  bundling.then(
-    (bundled) => {
-      rewrite = bundled.rewrite;
-    },
-    // The search reports this error.
-    () => {},
-  );
-  return {
-    ...hooks,
-    onProgress: (progress) => hooks.onProgress?.({ ...progress, growing: rewrite(progress.growing) }),
   };
 }

@@ -6,8 +6,8 @@ import { type Advice, type RunInfo, usersCommand } from "../../report/run-info.t
 import type { SizeRow } from "../../report/sizes.ts";
 import { ANY } from "../../spec/faults/amounts.ts";
 import { commandFor } from "../options/check-words.ts";
-import { exhaustiveOptions } from "../simulate/spent/spent.ts";
-import type { AdvisedCheck } from "./advice.ts";
+import { exhaustiveOptions } from "../simulate/spent.ts";
+import type { AdvisedCheck } from "./advised-check.ts";
 
 /** Says how to opt out of a fault or a size that dscheck has chosen. */
 export function excludedSize({ run, result }: AdvisedCheck): Advice[] {

@@ -8,7 +8,7 @@ import { oneOfEachGroup } from "../../report/shortcuts.ts";
 import { withValues } from "../options/changes.ts";
 import { commandFor, decisive } from "../options/check-words.ts";
 import { simulationOptions } from "../options/simulate-command.ts";
-import type { AdvisedCheck } from "./advice.ts";
+import type { AdvisedCheck } from "./advised-check.ts";
 import { hasWorkForWalks, reachedParameters, varyFor } from "./next-commands.ts";
 
 const LIMIT_FACTOR = 10;

@@ -8,7 +8,7 @@ import { largestRow } from "../../report/text/sizes-text.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { commandFor, decisive, leavingOut, wordsFor } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
-import type { AdvisedCheck } from "./advice.ts";
+import type { AdvisedCheck } from "./advised-check.ts";
 import { isShrinking } from "./outlook.ts";
 import { isLarge, isTooLarge } from "./speed.ts";
 
@@ -29,13 +29,11 @@ export function missingIgnore({ run, result, options }: AdvisedCheck): Advice[] 
   const isWorth = isUnfinished ? result.states.distinct >= TELLING_STATES : isLarge(result);
   const isOrdinary = options.seed === null && !result.isDepthFirst && !result.reduce?.applied;
   if (!isWorth || !isOrdinary || result.violations.length > 0) return [];
-  return ignoreInWords(run).map((reason) => ({ reason, commands: [] }));
-}
-
-export function ignoreInWords({ withoutIgnore = [], implementation, files }: RunInfo): string[] {
+  const { withoutIgnore = [], implementation, files } = run;
   if (withoutIgnore.length === 0 || implementation !== undefined || files !== undefined) return [];
   const calls = listed(withoutIgnore.map((network) => `m.ignore(${network})`));
-  return [`If old messages can have no effect, add ${calls}, and let their handlers "return s".`];
+  const reason = `If old messages can have no effect, add ${calls}, and let their handlers "return s".`;
+  return [{ reason, commands: [] }];
 }
 
 /** After a search of one model has stopped, advises the command that searches several sizes. */

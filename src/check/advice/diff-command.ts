@@ -11,7 +11,7 @@ import { withValues } from "../options/changes.ts";
 import type { GivenParameter } from "../options/option-table.ts";
 import { optionWords, parameterWords } from "../options/option-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
-import { type AskedCheck, ask } from "../questions/ask.ts";
+import { ask, type QuestionedCheck } from "../questions/ask.ts";
 
 export interface DiffCommand {
   readonly command: string;
@@ -21,7 +21,7 @@ export interface DiffCommand {
 
 /** Returns null if `diff` cannot check the model, or if no key leads to the failure. `preferred` has values for the model. */
 export async function diffCommand(
-  check: AskedCheck,
+  check: QuestionedCheck,
   { violations, simulation, ignoreOff = [] }: SearchResult,
   preferred: ParameterAssignment,
 ): Promise<DiffCommand | null> {

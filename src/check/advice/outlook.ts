@@ -4,7 +4,7 @@ import { grouped, plural } from "../../base/text/layout.ts";
 import { statesLeft } from "../../report/progress/estimate.ts";
 import type { Advice, NextCommands } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
-import type { AdvisedCheck } from "./advice.ts";
+import type { AdvisedCheck } from "./advised-check.ts";
 
 /** A search is nearly done if the high estimate of the states left is at most this share of all states. */
 const NEARLY_DONE_SHARE = 0.25;

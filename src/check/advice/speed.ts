@@ -5,7 +5,7 @@ import { listed } from "../../base/text/layout.ts";
 import { stopTraits } from "../../engine/stop.ts";
 import type { Advice, DeclaredModel, RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
-import type { AdvisedCheck } from "./advice.ts";
+import type { AdvisedCheck } from "./advised-check.ts";
 
 /** A search of this many distinct states gets advice on `m.ignore`, even if it reached no limit. */
 const LARGE_STATES = 1_000_000;

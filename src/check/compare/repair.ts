@@ -19,11 +19,6 @@ const SWITCHES: readonly Setting[] = [
 /** The flag that applies a repair. If a variant has it, both `fixed=true` and `changed=false` are correct versions. */
 const FIXED: readonly Setting[] = [["fixed", true]];
 
-/** Whether a parameter chooses between a bug and its repair. */
-export function selectsVersion(name: string): boolean {
-  return [...SWITCHES, ...FIXED].some(([one]) => one === name);
-}
-
 /** Whether a switch seems to select a wrong version. This test does not need the loaded spec. */
 export function mayHaveRepair(values: ParameterAssignment): boolean {
   return switchesOn([...SWITCHES, ...FIXED], values).length > 0;

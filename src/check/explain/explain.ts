@@ -21,7 +21,7 @@ import { implyingOneModel, isOneModelByDefault } from "../options/several-sizes.
 import { isTla } from "../options/tla-files.ts";
 import type { TracedFailure } from "../simulate/cause-book.ts";
 import type { Tolerated } from "../simulate/findings.ts";
-import { withExhaustiveSearch } from "../simulate/spent/spent.ts";
+import { withExhaustiveSearch } from "../simulate/spent.ts";
 import { withModelOf } from "../stored-searches/upgrade/former-model.ts";
 import { withRewrittenLine, withSourcePlaces } from "./source-places.ts";
 

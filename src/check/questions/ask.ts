@@ -4,7 +4,7 @@ import { EXIT, writeInternalError } from "../../base/errors.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { makeRoom } from "../../search/make-room.ts";
 import { errorData } from "../errors/error-data.ts";
-import { type Bundle, bundleData } from "../load/bundle.ts";
+import type { BundleFile } from "../load/bundle.ts";
 import { SpecThread } from "../load/spec-thread.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import type { AnswerOf, QuestionName, RequestOf } from "./thread.ts";
@@ -12,11 +12,11 @@ import type { AnswerOf, QuestionName, RequestOf } from "./thread.ts";
 /** A thread takes about this much before it can stop at the memory limit. */
 const STARTING_BYTES = 48 * 2 ** 20;
 
-export interface AskedCheck {
-  readonly bundling: Promise<Bundle>;
+export interface QuestionedCheck {
+  readonly bundle: BundleFile;
   readonly options: CheckedOptions;
   readonly run: RunInfo;
-  readonly signal: AbortSignal;
+  readonly signal: AbortSignal | undefined;
   /** This limit ends a spec that never returns for other parameters. */
   readonly secondsMax: number;
 }
@@ -32,11 +32,10 @@ const NO_TIME: Unanswered = { outcome: "unknown", because: "the time has run out
 export const NO_MEMORY: Unanswered = { outcome: "unknown", because: "--max-memory leaves no room" };
 
 export async function ask<Name extends QuestionName>(
-  { run, options, bundling, signal, secondsMax }: AskedCheck,
+  { run, options, bundle, signal = new AbortController().signal, secondsMax }: QuestionedCheck,
   name: Name,
   request: RequestOf<Name>,
 ): Promise<{ readonly outcome: "answered"; readonly answer: AnswerOf<Name> } | Unanswered> {
-  const bundle = bundleData(await bundling);
   if ((await makeRoom(options.search.memoryBytesMax)) < STARTING_BYTES) return NO_MEMORY;
   if (signal.aborted) return NO_TIME;
   const spec = { file: run.file, bundle, parameters: run.parameters };

@@ -11,6 +11,7 @@ import type { AskedModel } from "./question.ts";
 /** Most checks ask one question at most, so each is loaded on demand. */
 const QUESTIONS = {
   profile: async () => (await import("./profile.ts")).profileOf,
+  needed: async () => (await import("./needed.ts")).neededParameters,
   diffArguments: async () => (await import("./repair.ts")).diffArguments,
 };
 

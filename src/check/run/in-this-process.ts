@@ -16,7 +16,6 @@ import type { SearchResult } from "../../search/result.ts";
 import { collectsLate } from "../../search/threads/late-collection.ts";
 import { hasIdleThreads } from "../../search/threads/pool.ts";
 import { advisedRun } from "../advice/advised-run.ts";
-import { advising } from "../advice/advising.ts";
 import type { SearchOnce } from "../attempts/run-attempts.ts";
 import { bundleSpec } from "../load/bundle-spec.ts";
 import { type VariablesRead, variablesRead } from "../load/content-hash.ts";
@@ -59,12 +58,7 @@ export async function checkHere(
   const spec = { file: displayPath(path), bundling, options: asked };
   try {
     if (collectsLate() && hasIdleThreads() && (await bundling).mayStartProcess) await freeAddressSpace();
-    await using runner = new RowRunner(spec, {
-      path,
-      hooks,
-      searchOnce,
-      advising: (own, options) => advising(own, options, bundling),
-    });
+    await using runner = new RowRunner(spec, { path, hooks, searchOnce });
     const row = await decidingRow(runner);
     const { options, found, repeating } = row.last;
     // The time of a resumed search includes that of the earlier commands.

@@ -19,7 +19,7 @@ export async function requirePass(finished: FinishedRun, call: Error): Promise<v
   if (finished.report.exitCode === EXIT.ok) return;
   if (finished.internalError !== null) writeInternalError(finished.internalError);
   const saved = withDebugCommand(finished, { hasId: true });
-  const text = await textOfRun(saved);
+  const text = await textOfRun(saved, { hasCommands: true });
   const error = new Error(`${logLine(whyNoPass(finished))}\n\n${text}`);
   error.stack = [String(error), ...(call.stack?.split("\n").slice(1) ?? [])].join("\n");
   throw error;

@@ -1,4 +1,4 @@
-/** Makes the time of a report cover all work for it: the loading, the search, the trials for its advice and the type check. */
+/** Makes the time of a report cover all work for it: the loading, the search, its advice and the type check. */
 import { timeOf } from "../../report/formats/json.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 

@@ -6,7 +6,7 @@ import { storedOf } from "../../report/counts.ts";
 import { largestInWords } from "../../report/text/sizes-text.ts";
 import { fitting } from "../options/changes.ts";
 import type { Profile } from "../questions/profile.ts";
-import { exhaustiveOptions } from "../simulate/spent/spent.ts";
+import { exhaustiveOptions } from "../simulate/spent.ts";
 import { findBug, findBugOnce, findBugWithFaults } from "./bug-finder.ts";
 import { Climb } from "./climb.ts";
 import { fallbackRows } from "./fallback.ts";

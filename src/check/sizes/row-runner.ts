@@ -10,12 +10,14 @@ import { freeReserved } from "../../search/memory/reserved.ts";
 import type { SearchHooks } from "../../search/options.ts";
 import type { Progress, SearchResult } from "../../search/result.ts";
 import { searchInThreads } from "../../search/search.ts";
+import { withAdvice } from "../advice/advising.ts";
 import { FailureProgress } from "../attempts/failure-progress.ts";
 import { reachVerdict } from "../attempts/reach-verdict.ts";
 import type { SearchOnce } from "../attempts/run-attempts.ts";
 import type { Surroundings } from "../attempts/search-or-simulate.ts";
 import { errorData } from "../errors/error-data.ts";
 import { describeRun, explainResult } from "../explain/explain.ts";
+import { bundleData } from "../load/bundle.ts";
 import { decisive } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import type { SpecToCheck } from "../prepare/unloaded-spec.ts";
@@ -50,7 +52,7 @@ export interface RowHooks extends SearchHooks {
   readonly onSize?: (row: SizeRow) => void;
 }
 
-export interface RowSetting extends Pick<Surroundings, "path" | "searchOnce" | "advising"> {
+export interface RowSetting extends Pick<Surroundings, "path" | "searchOnce"> {
   readonly hooks: RowHooks;
 }
 
@@ -174,12 +176,9 @@ export class RowRunner {
   async #profile({ run, options }: SizedCheck): Promise<Profile | null> {
     const { hooks } = this.#setting;
     const signal = AbortSignal.any([this.#ending.signal, hooks.signal ?? []].flat());
+    const bundle = bundleData(await this.#spec.bundling);
     const secondsMax = Math.max(SECONDS_MIN, Math.min(PROFILE_SECONDS_MAX, this.#secondsLeft));
-    const tried = await ask(
-      { bundling: this.#spec.bundling, options, run, signal, secondsMax },
-      "profile",
-      null,
-    );
+    const tried = await ask({ bundle, options, run, signal, secondsMax }, "profile", null);
     if (tried.outcome === "answered") return tried.answer;
     if (signal.aborted) return null;
     if (tried.outcome === "refused") throw new UserError(EXIT.spec, `in another size: ${tried.because}`);
@@ -296,7 +295,7 @@ export class RowRunner {
 
   #advising({ role }: PlannedRow, running: RunningRow): Surroundings["advising"] {
     return (hooks, options) => {
-      const advised = role === "main" ? this.#setting.advising(hooks, options) : hooks;
+      const advised = role === "main" ? withAdvice(hooks, options, this.#spec.bundling) : hooks;
       const onLoaded = (loaded: unknown): void => {
         running.noteLoaded(loaded as RunInfo);
         advised.onLoaded?.(loaded);

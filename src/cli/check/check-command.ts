@@ -2,6 +2,7 @@
 
 import { writeInternalError } from "../../base/errors.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../base/os/interrupt.ts";
+import { hang } from "../../base/text/layout.ts";
 import type { CommandArguments } from "../../check/command-line/arguments.ts";
 import { commandFeatures, rawOptions } from "../../check/command-line/raw-options.ts";
 import { reportTargets, type Target, writeReports } from "../../check/command-line/report-files.ts";
@@ -17,7 +18,6 @@ import { withWholeTime } from "../../check/run/whole-time.ts";
 import { reportedAdvice } from "../../report/formats/json.ts";
 import { progressLine } from "../../report/progress/progress.ts";
 import type { SizeRow } from "../../report/sizes.ts";
-import { labelled } from "../../report/text/labels.ts";
 import { sizeRowText } from "../../report/text/sizes-text.ts";
 import type { SearchHooks } from "../../search/options.ts";
 import type { Progress } from "../../search/result.ts";
@@ -111,7 +111,7 @@ export async function runAndReport(
   };
   const onSize = (row: SizeRow): void => {
     progress.clear();
-    if (!quiet) process.stderr.write(`${labelled("So far", [sizeRowText(row)], width()).join("\n")}\n`);
+    if (!quiet) process.stderr.write(`${hang("So far  ", sizeRowText(row), width()).join("\n")}\n`);
   };
   interruptible();
   const checked = await reportingFailure(given, targets, async () => {

@@ -2,7 +2,6 @@
 import { hang } from "../../base/text/layout.ts";
 
 export const LABELS = [
-  "So far",
   "Cause",
   "Read",
   "Sizes",

@@ -22,7 +22,7 @@ export function summaryLines(
   expected: Expected | null,
   options: TextOptions,
 ): string[] {
-  const { paint, width, compact = false } = options;
+  const { paint, width, compact = false, hasCommands = !compact } = options;
   const row = (label: ReportLabel, paragraphs: readonly Paragraph[]) => labelled(label, paragraphs, width);
   const { violations } = result;
   const { verdict, kind, ...judgement } = conclusionOf(run, result);
@@ -37,7 +37,7 @@ export function summaryLines(
   const isShort = compact && (sizes.length > 0 || violations.length > 0);
   // The same command with --verbose need not find the failure of a simulation again.
   const isByChance = violations.length > 0 && result.simulation !== undefined && run.sizes === undefined;
-  const hasCommand = (!isPass || expected?.met === false) && (!compact || isByChance);
+  const hasCommand = (!isPass || expected?.met === false) && (hasCommands || isByChance);
   const causes = explained.flatMap((one) =>
     causeLines(one, run, { ...options, omitsWrites: compact && !options.quiet }),
   );
@@ -56,7 +56,7 @@ export function summaryLines(
     ...row("Time", isShort ? [] : [timeInWords(result, compact)]),
     ...row("Next", adviceInWords(advice)),
     ...row("Command", hasCommand ? [{ code: usersCommand(run) }] : []),
-    ...row("Debug", run.debugCommand === undefined || compact ? [] : [{ code: run.debugCommand }]),
+    ...row("Debug", run.debugCommand === undefined || !hasCommands ? [] : [{ code: run.debugCommand }]),
     ...doubtLines(run.doubts ?? {}, options, doubtsInWords(run.doubts, compact)),
     ...row("Verdict", claim.verdict).map(colour),
   ];

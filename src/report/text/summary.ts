@@ -7,7 +7,7 @@ import { groups } from "../../base/maps.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { conclusionOf } from "../conclusion.ts";
 import { type DoubtLine, doubtsInWords, doubtsWithFailure } from "../doubts.ts";
-import { leadOf, type ResultKind, type SummaryLine, withoutParagraph } from "../outcome.ts";
+import { leadOf, type ResultKind, type SummaryLine } from "../outcome.ts";
 import type { Expected, RunInfo } from "../run-info.ts";
 import { claimParagraphs, measurementsInWords } from "./claim-text.ts";
 import type { Paragraph } from "./labels.ts";
@@ -75,8 +75,8 @@ function lineOf(label: string, paragraphs: readonly Paragraph[]): SummaryLine[] 
 export function summaryText(concluded: Concluded): string {
   const summary = summaryOf(concluded);
   const lead = leadOf(summary);
-  const lines = withoutParagraph(summary, lead).flatMap(({ label, text }) =>
-    `${label} ${text[0]}` === lead ? [] : text.map((one) => `${label}: ${one}`),
+  const lines = summary.flatMap(({ label, text }) =>
+    `${label} ${text[0]}` === lead ? [] : text.filter((one) => one !== lead).map((one) => `${label}: ${one}`),
   );
   return [lead, ...lines].join("\n");
 }

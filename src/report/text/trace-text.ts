@@ -46,6 +46,8 @@ export interface TextOptions {
   readonly omitsHeadline?: boolean;
   /** Set if the values that the failure read, with their steps, stand above its cause. */
   readonly omitsWrites?: boolean;
+  /** Print the commands that repeat and debug a failure, for a reader who cannot add `--verbose`. */
+  readonly hasCommands?: boolean;
   /** Also print the counts for each action. */
   readonly coverage?: boolean;
   /** A sentence for each report file that the command has written. */

@@ -70,7 +70,7 @@ describe("a report for people", () => {
     expect(text).toContain("VIOLATED: invariant ElectionSafety after 1 step.");
   });
 
-  test.each([1, 9])("after %i steps, the cause is printed once, above the verdict", (steps) => {
+  test.each([1, 9])("after %i steps, the cause is printed once, first in the summary", (steps) => {
     const trace = list(steps + 1).map((at) => step(at, at === 0 ? null : "Go", { x: at }));
     const causes = [
       { step: steps, what: "x", before: steps - 1, after: steps, by: null, missing: null, rank: 1 },
@@ -79,6 +79,6 @@ describe("a report for people", () => {
     const text = textReport(run(), result({ verdict: "violated", violations: [found] }), null, PLAIN);
     const reason = `Step ${steps}, Go, set x to ${steps}. ElectionSafety read that value.`;
     expect(text.split(reason)).toHaveLength(2);
-    expect(text).toContain(`\nRead      ${reason}\nVerdict   `);
+    expect(text).toContain(`\nRead      ${reason}\nChecked   `);
   });
 });

@@ -430,7 +430,7 @@ test("the manual explains exactly the labels of a report", () => {
     section
       .match(/^\|.*?\|/gm)!
       .join()
-      .match(/(?<=`)\w+/g),
+      .match(/(?<=`)\w[\w ]*(?=`)/g),
   ).toEqual(LABELS);
 });
 
@@ -498,9 +498,9 @@ describe("the default report", () => {
       expect(textOf({}, found)).toContain("Bounds nodes=3, maxElections=2");
   });
 
-  test("has two pieces of advice, and --verbose has all", () => {
+  test("has one next command, and --verbose has all", () => {
     const advice = ["a", "b", "c"].map((name) => ({ reason: `${name}:`, commands: [`run ${name}`] }));
-    expect(textOf({ advice })).toContain("Next a: run a b: run b Verdict");
+    expect(textOf({ advice })).toContain("Next a: run a Verdict");
     expect(textOf({ advice }, HOLDS, false)).toContain("b: run b c: run c Verdict");
   });
 });

@@ -1,7 +1,7 @@
 /** The order in which a check restarts its search. No spec causes a bug or all restarts, so the search is a mock. */
 
 import { afterEach, expect, test, vi } from "vitest";
-import type { AdvisedCheck } from "../../../src/check/advice/advice.ts";
+import type { AdvisedCheck } from "../../../src/check/advice/advised-check.ts";
 import { slowCode } from "../../../src/check/advice/speed.ts";
 import { runAttempts } from "../../../src/check/attempts/run-attempts.ts";
 import { needsMessages } from "../../../src/engine/ignore/ignore-off.ts";

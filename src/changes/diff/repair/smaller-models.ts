@@ -5,7 +5,7 @@
 
 import { orElse } from "../../../base/errors.ts";
 import { type GuideKey, keysText } from "../../../check/options/repeat-keys.ts";
-import { lowestForViolation } from "../../../check/simulate/spent/lowest-for-violation.ts";
+import { spentIn } from "../../../check/simulate/outcome.ts";
 import { guideAlong } from "../../../check/simulate/trace-guide.ts";
 import type { Violation } from "../../../engine/step/trace.ts";
 import type { ParameterAssignment, SizedModel } from "../../../search/bounds/declare.ts";
@@ -13,6 +13,7 @@ import type { SearchOptions } from "../../../search/options.ts";
 import type { Spec } from "../../../spec/define-spec.ts";
 import type { IgnoreOff } from "../../../spec/state/ignoring.ts";
 import { guideOf } from "../../../walks/guide.ts";
+import { lowestFor as lowestForTraces } from "../../../walks/lowering/along-trace.ts";
 import { Descent, type FewestNodes } from "../../../walks/lowering/descent.ts";
 import { type KnownWay, Probes } from "../../../walks/lowering/probes.ts";
 import { VariedModels } from "../../../walks/varied-models.ts";
@@ -69,6 +70,22 @@ export function smallerModelsOf(spec: Spec, given: SizedModel, request: Lowering
     if (key === null || Object.keys(lowered).length === 0) return [];
     const switchedOff = budgets.filter((name) => lowered[name] === 0 && !space.faults.includes(name));
     return { lowered, switchedOff, isOfTrace, key: keysText([key]) };
+  });
+}
+
+/** A lasso is not replayed, so it lowers nothing. */
+function lowestForViolation(
+  space: VariedModels,
+  sized: SizedModel,
+  violation: Violation,
+  ignoreOff: readonly IgnoreOff[],
+): SizedModel {
+  if (violation.kind === "temporal") return sized;
+  const budgets = sized.model.variables.filter(({ role }) => role === "budget");
+  return lowestForTraces(space, sized, {
+    spent: spentIn(budgets, [violation]),
+    violations: [violation],
+    ignoreOff,
   });
 }
 

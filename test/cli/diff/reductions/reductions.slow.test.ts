@@ -100,7 +100,11 @@ test("--only guarantees is refused for a spec that names none", () => {
 
 test("a search prints the advice on shortcuts once, when it has become large", () => {
   const written: string[] = [];
-  const hooks = withAdvice({ onProgress: progressLine({ write: (text) => written.push(text) }).show });
+  const hooks = withAdvice(
+    { onProgress: progressLine({ write: (text) => written.push(text) }).show },
+    {},
+    Promise.resolve({ rewrite: String }),
+  );
   hooks.onLoaded!({ shortcutsOff: ["pairs"], shortcutRemedies: { pairs: "ask" } });
   const counts = [1000, 400_000, 500_000].map((distinct) => {
     hooks.onProgress!({

@@ -1,23 +1,18 @@
 /** Adds to a simulation's counterexamples the exhaustive search that contains them, with which a user checks a repair. */
 
-import { EXIT, writeInternalError } from "../../../base/errors.ts";
-import type { RunInfo } from "../../../report/run-info.ts";
-import type { Needed } from "../../../search/methods/simulation-result.ts";
-import type { SearchResult } from "../../../search/result.ts";
-import { failureName } from "../../../walks/failure-names.ts";
-import { errorData } from "../../errors/error-data.ts";
-import type { BundleFile } from "../../load/bundle.ts";
-import { SpecThread } from "../../load/spec-thread.ts";
-import { commandFor } from "../../options/check-words.ts";
-import type { CheckedOptions } from "../../options/options.ts";
-import { withParameters } from "../findings.ts";
-import type { SimulationHooks } from "../state.ts";
-import type { NeededRequest } from "./spent-thread.ts";
+import type { RunInfo } from "../../report/run-info.ts";
+import type { Needed } from "../../search/methods/simulation-result.ts";
+import type { SearchResult } from "../../search/result.ts";
+import { failureName } from "../../walks/failure-names.ts";
+import type { BundleFile } from "../load/bundle.ts";
+import { commandFor } from "../options/check-words.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import { ask } from "../questions/ask.ts";
+import { withParameters } from "./findings.ts";
+import type { SimulationHooks } from "./state.ts";
 
 /** One call of the thread takes seconds. The limit ends a spec that never returns for other parameters. */
 const CALL_SECONDS_MAX = 60;
-
-type Thread = SpecThread<typeof import("./spent-thread.ts")>;
 
 export interface SimulatedRun {
   readonly run: RunInfo;
@@ -41,30 +36,15 @@ export async function withExhaustiveSearch(
   if ((result.findings?.length ?? 0) > 1) return result;
   const isTla = run.declared.notation !== undefined;
   if (isTla || (bounds.every(({ limit }) => !limit) && !("nodes" in run.parameters))) return result;
-  const request = {
-    ...{ file: run.file, bundle, parameters: run.parameters, properties: options.search.properties },
-    ...{ spent: simulation.spent, violations, ignoreOff },
-  };
+  const request = { properties: options.search.properties, spent: simulation.spent, violations, ignoreOff };
   hooks.onFailing?.({ name: failureName(violations.at(-1)!), stage: "lowering", repeating: options });
-  const needed = await neededInThread(request, hooks.signal);
+  const check = { run, options, bundle, signal: hooks.signal, secondsMax: CALL_SECONDS_MAX };
+  const answered = await ask(check, "needed", request);
+  const needed = answered.outcome === "answered" ? answered.answer : null;
   if (needed === null || Object.keys(needed.parameters).length + needed.fixedBudgets.length === 0)
     return result;
   const command = commandFor(run.file, exhaustiveOptions(run, options, needed), false);
   return { ...result, simulation: { ...simulation, exhaustive: { ...needed, command } } };
-}
-
-async function neededInThread(
-  request: NeededRequest,
-  signal = new AbortController().signal,
-): Promise<Needed | null> {
-  const thread: Thread = new SpecThread(new URL("./spent-thread.js", import.meta.url));
-  try {
-    return await thread.callInTime({ secondsMax: CALL_SECONDS_MAX, signal }, "neededParameters", request);
-  } catch (error) {
-    const { code, stack } = errorData(error);
-    if (code === EXIT.internal) writeInternalError(stack!);
-    return null;
-  }
 }
 
 export function exhaustiveOptions(run: RunInfo, options: CheckedOptions, needed: Needed): CheckedOptions {
