@@ -2,7 +2,7 @@
 
 import type { SearchResult } from "../search/result.ts";
 import { conclusionOf } from "./conclusion.ts";
-import { limitsInWords } from "./limits.ts";
+import { limitsIn } from "./limits.ts";
 import type { RunInfo } from "./run-info.ts";
 import type { RowChecks, SizeRow } from "./sizes.ts";
 
@@ -33,7 +33,7 @@ export function checksOf(run: RunInfo, result: SearchResult): RowChecks {
     reached: named("reached"),
     deadlocks: !notChecked.deadlocks,
     faults: [...new Set([...Object.keys(faults), ...(run.faultsOn ?? [])])],
-    limits: limitsInWords(run, result),
+    limits: limitsIn(run, result),
     assumed: [...(run.assumed ?? []), ...(result.assumed ?? [])],
     isBounded: bounds !== null && bounds.length > 0,
   };

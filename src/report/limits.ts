@@ -1,6 +1,5 @@
 /** Names the limits of a model as its parameters do. */
 
-import { plural } from "../base/text/layout.ts";
 import type { SearchResult } from "../search/result.ts";
 import type { RunInfo } from "./run-info.ts";
 
@@ -21,17 +20,18 @@ export function parameterOfLimit(
   );
 }
 
-/** Returns the number of nodes, or else the size of each set of ids. */
-export function idsInWords({ parameters, declared }: RunInfo): string[] {
-  if ("nodes" in parameters) return [`nodes=${parameters.nodes}`];
-  return declared.idSets.map(({ name, members }) => plural(members.length, `${name} id`));
-}
+/** The end of the name of a limit that is the size of a set of ids. */
+export const IDS = " ids";
 
-/** Returns the numbers of ids, each bound that the search has reached, and each fault without a limit. */
-export function limitsInWords(run: RunInfo, { bounds }: SearchResult): string[] {
-  return [
-    ...idsInWords(run),
-    ...bounds.flatMap(({ name, limit, hit }) => (hit && limit ? limitInWords(run, name, limit) : [])),
-    ...(run.unlimitedFaults ?? []).map((name) => limitInWords(run, name, "any")),
+/** Returns the size of each set of ids, each bound that the search has reached, and each fault that is on. */
+export function limitsIn(run: RunInfo, { bounds }: SearchResult): Record<string, number | "any"> {
+  const applying = bounds.filter(({ limit, hit, kind }) => limit && (hit || kind === "fault"));
+  const limits = [
+    ...applying.map(({ name, limit }) => [name, limit!] as const),
+    ...(run.unlimitedFaults ?? []).map((name) => [name, "any"] as const),
   ];
+  return Object.fromEntries([
+    ...run.declared.idSets.map(({ name, members }) => [name + IDS, members.length]),
+    ...limits.map(([name, limit]) => [parameterOfLimit(run, name, limit) ?? name, limit]),
+  ]);
 }

@@ -10,8 +10,8 @@ export interface RowChecks {
   readonly deadlocks: boolean;
   /** The faults that were on. */
   readonly faults: readonly string[];
-  /** The sizes of its sets of ids, and its bounds, as in `3 node ids` and `maxTerm=2`. */
-  readonly limits: readonly string[];
+  /** The sizes of its sets of ids, as in `node ids`, its faults, and the bounds that it has reached. */
+  readonly limits: Readonly<Record<string, number | "any">>;
   /** The unchecked claims of the spec on which the row rests. */
   readonly assumed: readonly string[];
   /** Whether a bound has cut off some behaviours. */

@@ -16,7 +16,7 @@ import {
 } from "../engine/step/trace.ts";
 import { changesOf, isSetChange, type StateChange } from "./changes.ts";
 import { comparisonSentences } from "./difference.ts";
-import { format, formatMessage, recordFields } from "./itf.ts";
+import { format, formatMessage, recordFields, same } from "./itf.ts";
 import { fairnessSentences, lassoSentences } from "./lasso.ts";
 import { inNotation, stepName } from "./notation.ts";
 import type { RunInfo } from "./run-info.ts";
@@ -128,13 +128,42 @@ function linksOf(violation: Violation, opening: readonly string[]): string[] {
     operations?.some(({ possible }) => possible),
   );
   if (opening.length > 0 || hasOperations) return [];
+  const overtaking = overtakingSentences(violation);
   let chosen: Cause[] = [];
   for (const cause of ranked.filter((one) => !isShown(one) && one.message === undefined)) {
     const more = [...chosen, cause].sort((a, b) => placeOf(a) - placeOf(b) || b.step - a.step);
-    if (chosen.length === 0 || sentencesOf(violation, more).join(" ").length <= STORY_LENGTH_MAX.links)
+    if (
+      chosen.length + overtaking.length === 0 ||
+      [...overtaking, ...sentencesOf(violation, more)].join(" ").length <= STORY_LENGTH_MAX.links
+    )
       chosen = more;
   }
-  return sentencesOf(violation, chosen);
+  return [...overtaking, ...sentencesOf(violation, chosen)];
+}
+
+/** Returns a sentence if a marked step has received a message before an earlier one of its type, from another marked step. */
+function overtakingSentences({ trace, causes = [] }: Violation): string[] {
+  for (const { step, by, message } of causes) {
+    if (message === undefined || by === null || !trace[by].relevant) continue;
+    const isOnLink = (other: TraceMessage): boolean =>
+      other.from === message.from && other.to === message.to && typeOf(other) === typeOf(message);
+    const hasArrived = (sent: TraceMessage): boolean =>
+      trace
+        .slice(0, by + 1)
+        .some(({ received, lost, discarded }) =>
+          [...received, ...lost, ...discarded].some(
+            (one) => isOnLink(one) && same(one.message, sent.message),
+          ),
+        );
+    const earlier = trace
+      .slice(0, step)
+      .find(({ relevant, sent }) => relevant && sent.some((one) => isOnLink(one) && !hasArrived(one)));
+    if (earlier !== undefined)
+      return [
+        `Step ${by} received the ${typeOf(message)} of step ${step} before that of step ${earlier.step}.`,
+      ];
+  }
+  return [];
 }
 
 /** A summary has a count first, then the other values that the failure read, its guard, and the links between steps. */

@@ -45,9 +45,8 @@ export function finish(context: WorkerContext): PhaseId {
 function withSteps(undecided: Undecided, context: WorkerContext): Undecided {
   const { temporal } = context;
   context.refresh();
-  const steps =
-    "stepsToBound" in temporal && temporal.stepsToBound(undecided.property, traceContext(context));
-  return steps ? { ...undecided, steps } : undecided;
+  const way = "stepsToBound" in temporal && temporal.stepsToBound(undecided.property, traceContext(context));
+  return { ...undecided, ...way };
 }
 
 /** Returns a sentence that names the variables that keep growing, or ""; see bfs/unbounded.ts. */

@@ -3,7 +3,7 @@
 import type { Objection, Suspicion } from "../engine/objections/objection.ts";
 import type { PathCounts } from "../engine/objections/paths.ts";
 import type { WholeReader } from "../engine/split/whole-reads.ts";
-import type { Place, Violation } from "../engine/step/trace.ts";
+import type { ItfState, Place, Violation } from "../engine/step/trace.ts";
 import type { DeclaredCheck } from "../spec/checks.ts";
 import type { Doubt } from "../spec/doubts.ts";
 import type { AppliedFault } from "../spec/faults/applied.ts";
@@ -314,6 +314,8 @@ export interface SearchResult {
       readonly bounds: readonly string[];
       /** The steps to a state in which the property waits, and such a bound refuses a fair action. A large search may lack them. */
       readonly steps?: readonly string[];
+      /** The state after these steps. */
+      readonly state?: ItfState;
     }[];
     /** Names a spec function that never returned, such as `action Timeout` or `model()`. Its thread was terminated. */
     readonly unended?: string;

@@ -210,7 +210,7 @@ export async function repeatKey(
   failure: Violation,
   hadIgnored: boolean,
 ): Promise<string | null> {
-  const { guideAlong } = await import("../../check/simulate/trace-guide.ts");
+  const { guideAlong } = await import("../../check/questions/trace-guide.ts");
   // Without a key a search follows, which reports any error of the spec.
   const key = orElse(() => guideAlong(sizedModelOf(given)!.model, failure, hadIgnored), null);
   return key && keysText([key]);

@@ -11,8 +11,8 @@ import { missingShortcuts, slowCode } from "./speed.ts";
 /** Each rule returns nothing unless it applies. The default report prints only the first entries. */
 const RULES: readonly ((check: AdvisedCheck) => Advice[])[] = [
   hiddenFailures,
-  excludedSize,
   checkOfRepair,
+  excludedSize,
   diagram,
   regressionCheck,
   largestSize,

@@ -5,8 +5,8 @@ import type { Violation } from "../../engine/step/trace.ts";
 import { declaredWith, type ParameterAssignment } from "../../search/bounds/declare.ts";
 import { repairsOf } from "../compare/repair.ts";
 import { keysText } from "../options/repeat-keys.ts";
-import { guideAlong } from "../simulate/trace-guide.ts";
 import type { AskedModel } from "./question.ts";
+import { guideAlong } from "./trace-guide.ts";
 
 export interface RepairQuestion {
   readonly failure: Violation;

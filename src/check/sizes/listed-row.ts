@@ -102,7 +102,8 @@ function outcomeOf(row: SearchedRow): SizeRow["outcome"] {
   return kind === "undecided" || kind === "nothing-found" ? kind : "unfinished";
 }
 
-function sizeOf({ result, steps }: SearchedRow): NonNullable<SizeRow["size"]> {
+function sizeOf({ result, steps, listedStates }: SearchedRow): NonNullable<SizeRow["size"]> {
+  if (listedStates !== undefined) return { count: listedStates, unit: "state" };
   const { simulation, reduce } = result;
   if (steps !== undefined && reduce?.earlierPaths) return { count: reduce.earlierPaths.done, unit: "case" };
   if (simulation === undefined) return storedOf(result);

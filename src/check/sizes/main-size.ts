@@ -237,7 +237,7 @@ async function outgrows(search: RunningRow, statesMax: number): Promise<boolean>
   return !hasFailed(row) && isTooLarge(row.result.levels);
 }
 
-/** Ends an ordinary search that is too large. The row then has the states of the level that has shown this. */
+/** Ends an ordinary search that is too large. Its listed count is that of the level that has shown this. */
 async function givingWay(
   search: RunningRow,
   tooLarge: Promise<boolean>,
@@ -250,10 +250,7 @@ async function givingWay(
   const { result } = row;
   const distinct = statesAtForecast(result.levels, statesMax) ?? result.states.distinct;
   const stopped = { by: "states", message: "gave way to --reduce", growing: "" } as const;
-  return {
-    ...row,
-    result: { ...result, verdict: "stopped", states: { ...result.states, distinct }, stopped },
-  };
+  return { ...row, result: { ...result, verdict: "stopped", stopped }, listedStates: distinct };
 }
 
 /** The report says how to opt out of the implied faults that the trace needs. */

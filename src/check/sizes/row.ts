@@ -38,6 +38,8 @@ export interface SearchedRow extends PlannedRow {
   readonly progress: FailureProgress;
   /** The work of all its attempts. */
   readonly work: number;
+  /** Set if the count of the result depends on the moment at which the search was ended. */
+  readonly listedStates?: number;
 }
 
 export interface SkippedRow

@@ -37,8 +37,9 @@ export async function searchSizes(runner: RowRunner, main: RunningRow, run: RunI
     open = decidingRow(rows);
     if (isUndecided(runner, open)) rows.push(...(await searchUndecided(runner, open)));
   }
-  if (!judgementOf(decidingRow(rows).result).isPass && rows.length === 1 && rows[0].role === "main")
-    return decidingRow(rows);
+  const first = decidingRow(rows);
+  if (!judgementOf(first.result).isPass && rows.length === 1 && first.role === "main")
+    return { ...first, result: withShortage(runner, first) };
   const entries = rows.filter(({ role }) => role === "declared" || role === "smaller");
   if (passes() && expectsPass(runner)) rows.push(...(await searchOmitted(runner, rows)));
   const hasMainSize = !rows.some((row) => row.role === "main" && "isLost" in row);

@@ -6,7 +6,7 @@ import { assumedOfShortcuts, hideNothing, quoted } from "../assumptions.ts";
 import { type Conclusion, conclusionOf } from "../conclusion.ts";
 import { coverageOf } from "../coverage.ts";
 import { neverEnabledOf } from "../doubts-of-check.ts";
-import { idsInWords, limitInWords } from "../limits.ts";
+import { limitInWords } from "../limits.ts";
 import { dependencyText, isLeftOut, type RunInfo, reduceOption, unsoundShortcut } from "../run-info.ts";
 import type { Shortcuts } from "../shortcuts.ts";
 
@@ -165,7 +165,7 @@ function sizesOf(run: RunInfo, hasBounds: boolean): string[] {
     )
     .map((entry) => entry.join("="));
   if (isTla || "nodes" in parameters) return sizes;
-  return [...idsInWords(run), ...sizes];
+  return [...declared.idSets.map(({ name, members }) => plural(members.length, `${name} id`)), ...sizes];
 }
 
 /** Adds the shortcuts of a packaged spec to the conclusion's assumptions. The compact form only counts shortcuts. */

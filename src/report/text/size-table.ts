@@ -42,9 +42,9 @@ export function differingParameters(rows: readonly SizeRow[]): string[] {
   return [...names].filter((name) => new Set(valuesOf(name)).size > 1);
 }
 
-/** A standard fault is a parameter only where it is on. A skipped row has only the values that it changes. */
-function valueIn({ parameters, outcome }: SizeRow, name: string): string {
-  return String(parameters[name] ?? (outcome === "skipped" ? "" : 0));
+/** A standard fault is a parameter only where the row sets it. A skipped row has only the values that it changes. */
+export function valueIn({ parameters, outcome, checks }: SizeRow, name: string): string {
+  return String(parameters[name] ?? checks?.limits[name] ?? (outcome === "skipped" ? "" : 0));
 }
 
 /** Whether a value differs from that of the main size. */

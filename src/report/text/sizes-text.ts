@@ -2,10 +2,11 @@
 import { columns, listed, plural } from "../../base/text/layout.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { completeRows, coverageOf } from "../coverage.ts";
+import { IDS } from "../limits.ts";
 import type { RunInfo } from "../run-info.ts";
 import type { SizeRow, SizeTable } from "../sizes.ts";
 import { labelled } from "./labels.ts";
-import { differingParameters, sizeTable } from "./size-table.ts";
+import { differingParameters, sizeTable, valueIn } from "./size-table.ts";
 
 const METHODS: Partial<Record<SizeRow["role"], string>> = {
   reduced: "--reduce",
@@ -65,16 +66,25 @@ export function sizeTableLines(run: RunInfo, rows: readonly SizeRow[], width: nu
 
 /** Returns the limits that all rows share, and the other values that are not the defaults. */
 export function commonInWords({ parameters, atDefault = [] }: RunInfo, rows: readonly SizeRow[]): string[] {
-  const [first = [], ...others] = completeRows(rows).map(({ checks }) => checks!.limits);
   const differing = differingParameters(rows);
-  const limits = first.filter(
-    (text) =>
-      others.every((one) => one.includes(text)) && !differing.some((name) => text.startsWith(`${name}=`)),
+  const values = Object.entries(parameters).filter(
+    ([name, value]) =>
+      !differing.includes(name) && (!atDefault.includes(name) || (typeof value === "number" && value > 0)),
   );
-  const given = Object.keys(parameters).filter(
-    (name) => !atDefault.includes(name) && !differing.includes(name),
-  );
-  return [...new Set([...limits, ...given.map((name) => `${name}=${parameters[name]}`)])];
+  const all = completeRows(rows).flatMap(({ checks }) => Object.entries(checks!.limits));
+  const isCommon = ([name, limit]: (typeof all)[number]): boolean =>
+    !differing.includes(name) && all.every((other) => other[0] !== name || other[1] === limit);
+  // A parameter with the size of a set of ids is most likely its cause.
+  const isSaid = ([name, limit]: (typeof all)[number]): boolean =>
+    name.endsWith(IDS) && values.some(([, value]) => value === limit);
+  const limits = all.filter((limit) => isCommon(limit) && !isSaid(limit));
+  return [
+    ...new Set(
+      [...values, ...limits].map(([name, value]) =>
+        name.endsWith(IDS) ? `${value} ${name}` : `${name}=${value}`,
+      ),
+    ),
+  ];
 }
 
 /** Returns a row as one sentence, for the formats that have no table. */
@@ -104,13 +114,13 @@ export function triedInWords({ rows }: SizeTable): string[] {
   const tried = rows
     .filter((row) => ["nothing-found", "unfinished"].includes(row.outcome) && !isDecided(row))
     .map((row) => differences(row, reported));
-  return tried.length === 0 ? [] : [`no bug found, but no verdict, with ${[...new Set(tried)].join("; ")}`];
+  return tried.length === 0
+    ? []
+    : [`short searches found no bug with ${[...new Set(tried)].join("; with ")}`];
 }
 
 function differences(row: SizeRow, other: SizeRow): string {
-  return differingParameters([row, other])
-    .map((name) => `${name}=${row.parameters[name] ?? 0}`)
-    .join(", ");
+  return listed(differingParameters([row, other]).map((name) => `${name}=${valueIn(row, name)}`));
 }
 
 /** Says what no row of a pass has searched. A report without a table has a line for its faults. */
@@ -123,7 +133,7 @@ export function leftOutInWords(run: RunInfo, result: SearchResult): string[] {
   const ofTable = [
     ...(deadlocks === "none" ? ["deadlocks"] : []),
     faults.on.length === 0 ? "all faults" : listed([...faults.neverOn, "other faults"]),
-    "larger sizes",
+    "a full search of larger sizes",
   ];
   const parts = [
     ...(tabledRows(run, result).length === 0 ? [] : ofTable),

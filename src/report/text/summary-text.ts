@@ -38,6 +38,8 @@ export function summaryLines(
   // The same command with --verbose need not find the failure of a simulation again.
   const isByChance = violations.length > 0 && result.simulation !== undefined && run.sizes === undefined;
   const hasCommand = (!isPass || expected?.met === false) && (hasCommands || isByChance);
+  const ofMain = sizes.length > 0 && judgement.isPass ? " (main size)" : "";
+  const counts = countsInWords(result, compact).map((text, at) => (at === 0 ? text + ofMain : text));
   const causes = explained.flatMap((one) =>
     causeLines(one, run, { ...options, omitsWrites: compact && !options.quiet }),
   );
@@ -51,7 +53,7 @@ export function summaryLines(
     ...row("Left out", claim.leftOut),
     ...row("Assumed", claim.assumed),
     ...row("Search", claim.search),
-    ...row(result.reduce?.sets === undefined ? "States" : "Sets", countsInWords(result, compact)),
+    ...row(result.reduce?.sets === undefined ? "States" : "Sets", counts),
     ...row("Size", sizeOfRun(run, result)),
     ...row("Time", isShort ? [] : [timeInWords(result, compact)]),
     ...row("Next", adviceInWords(advice)),

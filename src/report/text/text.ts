@@ -8,6 +8,7 @@ import { logLine } from "../../base/text/printable.ts";
 import type { ToleratedStall } from "../../search/methods/simulation-result.ts";
 import type { PropertyResult, SearchResult } from "../../search/result.ts";
 import { judgementOf } from "../conclusion.ts";
+import { inNotation } from "../notation.ts";
 import type { Expected, RunInfo } from "../run-info.ts";
 import { propertyVerdict, undecidedInWords } from "./coverage-text.ts";
 import { tracesOf } from "./findings.ts";
@@ -16,7 +17,7 @@ import { valueTableLines } from "./size-text.ts";
 import { sizeOfResult, tabledRows } from "./sizes-text.ts";
 import { summaryLines } from "./summary-text.ts";
 import { originOf } from "./trace-origin.ts";
-import { causeLines, type TextOptions, violationLines } from "./trace-text.ts";
+import { causeLines, stateLines, type TextOptions, violationLines } from "./trace-text.ts";
 import { suspicionBlocks } from "./unlimited-text.ts";
 import { isError } from "./verdict-text.ts";
 
@@ -52,7 +53,7 @@ function detailBlocks(run: RunInfo, result: SearchResult, options: TextOptions):
       options.paint.unsure("Warning, which does not fail the check:"),
       ...toleratedLines(warning, run, options),
     ]),
-    ...undecidedBlocks(result, options.width),
+    ...undecidedBlocks(run, result, options.width),
     ...suspicionBlocks(result, options.width),
     ...findingBlocks(run, result, options),
     ...(hasTable ? [propertyLines(run, result, options)] : []),
@@ -97,13 +98,20 @@ function shortTitle(
   return hang("", [spec, file, ...values].join("  "), width).map(paint.strong);
 }
 
-function undecidedBlocks({ stopped }: SearchResult, width: number): string[][] {
-  return (stopped?.undecided ?? []).flatMap(({ property, bounds, steps }) => {
+function undecidedBlocks(run: RunInfo, { stopped }: SearchResult, width: number): string[][] {
+  return (stopped?.undecided ?? []).flatMap(({ property, bounds, steps, state }) => {
     if (steps === undefined) return [];
     const where = steps.length === 0 ? "in an initial state" : "after these steps";
     const title = `${property} still waits ${where}, and ${listed(bounds, "or")} refuses a fair action.`;
     const lines = steps.flatMap((text, at) => hang(`${`${at + 1}`.padStart(4)}  `, logLine(text), width));
-    return [[...hang("", title, width), ...lines]];
+    const values = state === undefined ? [] : inNotation(run, () => stateLines(state, run, width, "  "));
+    return [
+      [
+        ...hang("", title, width),
+        ...lines,
+        ...(state === undefined ? [] : ["The state is then:", ...values]),
+      ],
+    ];
   });
 }
 

@@ -381,7 +381,8 @@ function readLines(violation: Violation, { declared }: TracedModel, options: Tex
   const { tables, others } = nodeTables(violation, declared, compact);
   const place = options.omitsHeadline && endsWithReads(violation) ? placeInWords(violation) : null;
   const sides = kind === "step" ? ", before and after the last step" : "";
-  const what = tables.length === 0 ? `these values${sides}` : "the values marked @N, which step N wrote";
+  const marked = place === null ? "the values marked @N, which step N wrote" : "(@N: step N wrote it)";
+  const what = tables.length === 0 ? `these values${sides}` : marked;
   const form = tables.length > 0 ? "mark" : compact ? "step" : "action";
   const blocks = [
     ...tables.map((table) => nodeTableLines(table, options)),

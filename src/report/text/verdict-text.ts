@@ -335,5 +335,5 @@ function undecidedInWords({ stopped }: SearchResult): string {
   const names = undecided.map(({ property }) => property);
   const bounds = [...new Set(undecided.flatMap((one) => one.bounds))];
   const are = names.length === 1 ? "is" : "are";
-  return `UNDECIDED: ${listed(names)} ${are} violated only by behaviours that stop at a bound (${bounds.join(", ")}). The real protocol might continue beyond the bound. Remove the bound and keep the model finite in another way, for example by storing each counter as its distance from the lowest counter. If the protocol really stops there, replace the bound with a guard in the action.`;
+  return `UNDECIDED: ${listed(names)} ${are} violated only by behaviours that stop at a bound (${bounds.join(", ")}). The real protocol might succeed beyond the bound, or never. To decide that, remove the bound and keep the model finite in another way, for example by storing each counter as its distance from the lowest counter. If the protocol really stops there, replace the bound with a guard in the action.`;
 }

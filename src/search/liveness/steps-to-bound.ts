@@ -1,6 +1,7 @@
 /** Shows why a temporal property is undecided: a shortest trace to a state in which it waits, and a bound refuses a fair action. */
 
 import { Stepper } from "../../engine/step/stepper.ts";
+import type { ItfState } from "../../engine/step/trace.ts";
 import { compareSteps, type EncodedStep, type TraceContext, traceOf } from "../trace/counterexample.ts";
 import type { FairSteps } from "./fair-steps.ts";
 import type { LivenessNodes, TemporalProperty } from "./nodes.ts";
@@ -14,21 +15,26 @@ interface Visit {
   readonly step: EncodedStep | null;
 }
 
+export interface WayToBound {
+  readonly steps: readonly string[];
+  readonly state: ItfState;
+}
+
 interface DecidedProperty {
   readonly nodes: LivenessNodes;
   readonly fairSteps: FairSteps;
   readonly property: TemporalProperty;
 }
 
-/** Prefers a state in which no other fair action is enabled. Returns the texts of the steps, or null. */
-export function stepsToBound(context: TraceContext, decided: DecidedProperty): string[] | null {
+/** Prefers a state in which no other fair action is enabled. Returns null if it finds none. */
+export function stepsToBound(context: TraceContext, decided: DecidedProperty): WayToBound | null {
   const queue: Visit[] = context.initialStates.map((ids) => ({ ids, before: null, step: null }));
   const seen = new Set(queue.map(({ ids }) => context.space.find(ids)));
   let found: Visit | null = null;
   for (const visit of queue) {
     const { changes, possible, refused } = decided.fairSteps.of(visit.ids);
     if (refused.size > 0 && isWaiting(context, decided, visit.ids)) {
-      if (possible.size === 0) return textsOf(context, visit);
+      if (possible.size === 0) return wayTo(context, visit);
       found ??= visit;
     }
     if (seen.size > STATES_MAX) continue;
@@ -38,7 +44,7 @@ export function stepsToBound(context: TraceContext, decided: DecidedProperty): s
       seen.add(state);
     }
   }
-  return found && textsOf(context, found);
+  return found && wayTo(context, found);
 }
 
 function isWaiting({ space }: TraceContext, { nodes, property }: DecidedProperty, ids: Int32Array): boolean {
@@ -50,7 +56,7 @@ function isWaiting({ space }: TraceContext, { nodes, property }: DecidedProperty
   );
 }
 
-function textsOf(context: TraceContext, last: Visit): string[] {
+function wayTo(context: TraceContext, last: Visit): WayToBound {
   const visits = [last];
   while (visits[0].before !== null) visits.unshift(visits[0].before);
   const stepper = new Stepper(context.transitions.values.declared);
@@ -61,5 +67,5 @@ function textsOf(context: TraceContext, last: Visit): string[] {
     visits.map(({ ids }) => ids),
     steps,
   );
-  return trace.flatMap(({ action }) => action ?? []);
+  return { steps: trace.flatMap(({ action }) => action ?? []), state: trace.at(-1)!.state };
 }

@@ -24,7 +24,7 @@ import { lassoOf } from "./lasso.ts";
 import { missingFairnessOf } from "./missing-fairness.ts";
 import { LivenessNodes, type TemporalProperty } from "./nodes.ts";
 import { Obligations } from "./obligations.ts";
-import { stepsToBound } from "./steps-to-bound.ts";
+import { stepsToBound, type WayToBound } from "./steps-to-bound.ts";
 import { untilStopped } from "./stopping.ts";
 import { Trimming } from "./trimming.ts";
 
@@ -201,7 +201,7 @@ export class TemporalSearch {
   }
 
   /** See steps-to-bound.ts. */
-  stepsToBound(name: string, context: TraceContext): string[] | null {
+  stepsToBound(name: string, context: TraceContext): WayToBound | null {
     const property = this.#nodes.properties.find(({ check }) => check.name === name)!;
     return stepsToBound(context, { nodes: this.#nodes, fairSteps: this.#steps, property });
   }

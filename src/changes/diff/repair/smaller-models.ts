@@ -5,8 +5,8 @@
 
 import { orElse } from "../../../base/errors.ts";
 import { type GuideKey, keysText } from "../../../check/options/repeat-keys.ts";
+import { guideAlong } from "../../../check/questions/trace-guide.ts";
 import { spentIn } from "../../../check/simulate/outcome.ts";
-import { guideAlong } from "../../../check/simulate/trace-guide.ts";
 import type { Violation } from "../../../engine/step/trace.ts";
 import type { ParameterAssignment, SizedModel } from "../../../search/bounds/declare.ts";
 import type { SearchOptions } from "../../../search/options.ts";
