@@ -129,6 +129,7 @@ function linksOf(violation: Violation, opening: readonly string[]): string[] {
   );
   if (opening.length > 0 || hasOperations) return [];
   const overtaking = overtakingSentences(violation);
+  if (overtaking.length > 0 && !violation.trace.some(({ fault }) => fault)) return overtaking;
   let chosen: Cause[] = [];
   for (const cause of ranked.filter((one) => !isShown(one) && one.message === undefined)) {
     const more = [...chosen, cause].sort((a, b) => placeOf(a) - placeOf(b) || b.step - a.step);

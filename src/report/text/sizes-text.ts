@@ -8,6 +8,9 @@ import type { SizeRow, SizeTable } from "../sizes.ts";
 import { labelled } from "./labels.ts";
 import { differingParameters, sizeTable, valueIn } from "./size-table.ts";
 
+/** The room beside a label. `--verbose` lists the sizes that do not fit. */
+const LINE_LENGTH = 70;
+
 const METHODS: Partial<Record<SizeRow["role"], string>> = {
   reduced: "--reduce",
   "bug-finder": "the bug finder",
@@ -114,9 +117,13 @@ export function triedInWords({ rows }: SizeTable): string[] {
   const tried = rows
     .filter((row) => ["nothing-found", "unfinished"].includes(row.outcome) && !isDecided(row))
     .map((row) => differences(row, reported));
-  return tried.length === 0
-    ? []
-    : [`short searches found no bug with ${[...new Set(tried)].join("; with ")}`];
+  const all = [...new Set(tried)];
+  const textOf = (count: number): string => {
+    const more = count < all.length ? `, and in ${plural(all.length - count, "more size")}` : "";
+    return `short searches found no bug with ${all.slice(0, count).join("; with ")}${more}`;
+  };
+  const texts = all.map((_, at) => textOf(at + 1));
+  return texts.length === 0 ? [] : [texts.findLast(({ length }) => length <= LINE_LENGTH) ?? texts[0]];
 }
 
 function differences(row: SizeRow, other: SizeRow): string {
