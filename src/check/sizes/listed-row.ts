@@ -15,7 +15,7 @@ import { type EndedRow, hasFailed, isSearched, type PlannedRow, type SearchedRow
 const NAMES_MAX = 2;
 
 /** `--only safety` checks deadlocks too. */
-const WITHOUT_DEADLOCKS = "safety, not deadlocks";
+const WITHOUT_DEADLOCKS = "safety; deadlocks unchecked";
 
 /** `temporal` has the temporal properties of all rows. Another size may declare more of them. */
 export function listedRow(row: EndedRow, asked: CheckedOptions, temporal = temporalIn([row])): SizeRow {
@@ -62,7 +62,7 @@ export function listedSteps(
     label: valuesInWords(run, asked.parameters),
     outcome: "holds",
     spendsMax: steps.from + at,
-    scope: `${WITHOUT_DEADLOCKS}, for up to ${steps.from + at} ${listed(run.budgets)} in all`,
+    scope: `up to ${steps.from + at} ${listed(run.budgets)} in all; ${WITHOUT_DEADLOCKS}`,
   }));
 }
 
@@ -121,7 +121,7 @@ function scopeOf({ run, result }: SearchedRow, temporal: readonly string[]): str
   const declared = run.declared.properties.filter(({ kind }) => kind !== "reachable").map(({ name }) => name);
   const checked = declared.filter((name) => !notChecked.includes(name));
   const omitted = [...new Set([...declared, ...temporal])].filter((name) => !checked.includes(name));
-  const butDeadlocks = run.deadlockChecked ? " only" : ", not deadlocks";
+  const butDeadlocks = run.deadlockChecked ? " only" : "; deadlocks unchecked";
   if (omitted.length === 0 && (run.deadlockChecked || temporal.length > 0))
     return run.deadlockChecked ? null : "all but deadlocks";
   const isSame = (names: readonly string[]): boolean =>
