@@ -44,12 +44,11 @@ test("a step that only enabled the last write is marked and named", () => {
 
 test("a lost write: its acknowledgement is marked, and the deliveries to the stale replica are complete", () => {
   const { stdout } = dscheck(["test/fixtures/stale-backup.ts", "--workers", "1", "--no-audit"]);
-  expect(stdout).toContain("abbreviated");
+  expect(stdout).toContain("--verbose shows more");
   expect(stdout).toMatch(/^\* +13 {2}OnAck/m);
   for (const step of [9, 12])
     expect(stdout).toMatch(new RegExp(` ${step} {2}OnCopy\\(n2->n1\\)\n +received`));
-  expect(stdout).toMatch(/^Read +Step 13, OnAck\S+ .* acked/m);
-  expect(stdout).not.toMatch(/^Cause/m);
+  expect(stdout).toMatch(/^ {2}acked .*\b13\b/m);
 });
 
 test.each([

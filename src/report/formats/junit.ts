@@ -140,7 +140,7 @@ function writeSuite(root: XMLBuilder, input: ReportInput, cases: readonly Case[]
     });
   const text = input.replay
     ? summaryText(input)
-    : textReport(run, result, input.expected, { ...PLAIN, quiet: true, compact: true });
+    : textReport(run, result, input.expected, { ...PLAIN, quiet: true, compact: true, hasCommands: true });
   suite.ele("system-out").txt(xmlText(text));
 }
 

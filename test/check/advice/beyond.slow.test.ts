@@ -74,15 +74,6 @@ describe("the advice after a pass", () => {
       `${COMMAND} --no-deadlock --simulate --vary`,
     ],
     [
-      "a fault that it refuses",
-      {
-        parameters: fault("flood") + fault("reset"),
-        model: `if (p.flood > 0) throw new Error("no floods"); ${RESETS}`,
-      },
-      "--faults reset=0",
-      `${COMMAND} --faults reset=1 --simulate --vary`,
-    ],
-    [
       "a fault, but nothing to vary",
       { parameters: fault("reset", ", max: 1"), model: RESETS },
       "",
@@ -92,7 +83,7 @@ describe("the advice after a pass", () => {
       "only a temporal property",
       { parameters: fault("reset"), model: RESETS, property: TEMPORAL },
       "",
-      `${COMMAND} --faults reset=1 --simulate --vary`,
+      `${COMMAND} --faults reset=1 --simulate`,
     ],
     [
       "only a temporal property, and no fault",
@@ -109,15 +100,8 @@ describe("the advice after a pass", () => {
     expect([0, 152]).toContain(code);
   });
 
-  test("names only the faults if the spec refuses them all", () => {
-    writeSpec({ parameters: fault("flood"), model: 'if (p.flood > 0) throw new Error("no floods");' });
-    const { stdout } = run(["counter.ts"]);
-    expect(stdout).toContain("Faults    none (off: flood)");
-    expect(beyondIn(stdout)).toEqual([]);
-  });
-
   test.each<[string, Parts, string[], string]>([
-    ["no parameter sets a bound", { parameters: STEPS }, [], "HOLDS WITHIN BOUNDS"],
+    ["no parameter sets a bound", { parameters: STEPS, limit: "3" }, [], "HOLDS WITHIN BOUNDS"],
     [
       "nothing was checked",
       { parameters: STEPS, limit: "p.steps" },

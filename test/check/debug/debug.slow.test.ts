@@ -130,7 +130,10 @@ test("a violation shows its trace, and a debugger stops once in each step and in
 test("a check prints the command that replays its failure under the debugger", {
   tags: "costly",
 }, async () => {
-  const { stdout } = dscheck(["spec.ts", "--set", "limit=1", "--workers", "1"], project.directory);
+  const { stdout } = dscheck(
+    ["spec.ts", "--set", "limit=1", "--workers", "1", "--verbose"],
+    project.directory,
+  );
   expect(stdout).toContain(`\nDebug     npx dscheck ${REPLAY.join(" ")}\n`);
   expect(await pausesOf("me.log.size")).toMatchObject([{ value: 0 }, { value: 1 }]);
 });

@@ -31,7 +31,7 @@ test("check() gives the result that it gives with reduce: true", async () => {
 });
 
 test("the report of a violation does not name --reduce", { tags: "costly" }, () => {
-  const { code, stdout } = run(["--set", "bug=votes-ignored"]);
+  const { code, stdout } = run(["--set", "bug=votes-ignored", "--verbose"]);
   expect(code).toBe(EXIT.invariant);
   expect(stdout).toMatch(/^Command .*=any/m);
   expect(stdout).not.toContain("--reduce");

@@ -10,7 +10,7 @@ test("a selected property is not said to hold where the reduction hides its viol
   expect(dscheck([...BROKEN, "--property", "Agreement", "--set", "reduced=false"]).code).toBe(12);
   const { code, stdout } = dscheck([...BROKEN, "--property", "Agreement"]);
   expect(code).toBe(12);
-  expect(stdout).toContain("Invariant OneLeader is violated after 2 steps");
+  expect(stdout).toContain("VIOLATED: invariant OneLeader after 2 steps");
   expect(stdout).toContain('  no two servers lead; the shortcut "writers" depends on it\n');
   const unwrapped = stdout.replaceAll(/\s+/g, " ");
   expect(unwrapped).toContain('OneLeader is checked too, because the shortcut "writers" depends on it');

@@ -27,7 +27,7 @@ test("a counterexample has no needless step, and the same seed finds it again", 
     return stdout.replaceAll(/\n(Time|Search).*/g, "");
   };
   const text = found("1");
-  expect(text).toContain("Invariant Few is violated after 10 steps");
+  expect(text).toContain("VIOLATED: invariant Few after 10 steps");
   expect(found("2")).toBe(text.replace("1 worker;", "2 workers;"));
 });
 

@@ -20,24 +20,20 @@ test.each(["1", "2"])("the first failure in the declared order decides (%s worke
   const { report, rows, code } = rowsOf("--set", "bug=true", "--workers", workers);
   expect([code, rows]).toEqual([12, ["violated nodes=2, steps=3"]]);
   expect(report.command).toBe("npx dscheck sized.ts --set bug=true --set nodes=2 --set steps=3 --one-model");
-  expect(report.summary!.at(-1)!.text[1]).toBe(
-    `This result is for the spec's check "long" with nodes=2, steps=3.`,
-  );
+  expect(report.summary!.at(-1)!.text[1]).toBe(`This result is for the size "long": nodes=2, steps=3.`);
 });
 
-test("a size that another contains is searched first, although the other's failure decides", () => {
+test("the failure of an entry decides, although the main size is smaller", () => {
   writeSpec({ fields: "checks: [{ parameters: { nodes: 4 } }],", safe: "busy < 4" });
-  const { code, stdout } = plain("--workers", "1");
-  expect(code).toBe(12);
-  expect(stdout).toMatch(/^Sizes {5}holds .* nodes=3 \(main size\)\n {10}violated .* nodes=4\n/);
+  expect(rowsOf("--workers", "1")).toMatchObject({ code: 12, rows: ["violated nodes=4"] });
 });
 
 test("--nodes skips the entries with more nodes, and says so", () => {
   writeSpec({ fields: CHECKS, safe: "busy < 4" });
   const { rows, code, report } = rowsOf("--nodes", "3");
   expect([code, rows[1]]).toEqual([0, "skipped nodes=4, steps=1"]);
-  expect(report.summary!.at(-1)!.text[1]).toBe(
-    "1 other size holds too, as its row says; 1 size was skipped.",
+  expect(report.summary.find(({ label }) => label === "Left out")!.text[0]).toContain(
+    "(more nodes than the main size)",
   );
 });
 
@@ -64,12 +60,15 @@ test("an entry takes away neither an implied fault nor a larger size that it lac
   expect(rowsOf().rows.at(-1)).toBe("violated nodes=3, restart=1");
 });
 
-test("an entry with maxStates claims nothing, and the verdict names it", () => {
+test("an entry with maxStates claims nothing, and the report names it", () => {
   const fields = "checks: [{ parameters: { nodes: 4, steps: 3 }, maxStates: 5 }],";
   writeSpec({ fields, safe: "sum + busy < 7" });
   const { code, rows, report } = rowsOf();
   expect([code, rows]).toEqual([0, ["nothing-found nodes=4, steps=3", "holds nodes=3"]]);
-  expect(report.summary!.at(-1)!.text.join(" ")).toContain("Not searched to the end: nodes=4, steps=3.");
+  expect(report.summary).toContainEqual({
+    label: "Tried",
+    text: ["short searches found no bug with nodes=4 and steps=3"],
+  });
   writeSpec({ fields: fields.replace("5", "50"), safe: "sum + busy < 7" });
   expect(rowsOf()).toMatchObject({ code: 12, rows: ["violated nodes=4, steps=3"] });
 });

@@ -25,14 +25,17 @@ test("the command of a pass searches all its rows again, and each row has the co
 
 test("a violation in a larger size fails the command, and its command and its entry for checks repeat it", () => {
   writeSpec({ safe: "sum < 3" });
-  const { code, stdout } = plain();
+  const { code, stdout } = plain("--verbose");
   expect(code).toBe(12);
-  expect(stdout).toMatch(/^Sizes {5}holds +12 states {2}nodes=3 \(main size\)\n {10}violated /);
+  expect(stdout).toMatch(/^ {2}2 +12 {2}everything \(main\)\n {2}3 +10 {2}VIOLATED$/m);
   expect(prose(stdout)).toContain("This result is for a larger size than the main one: nodes=3, steps=3.");
   const command = /^Command {3}npx dscheck (.*)$/m.exec(stdout)![1];
   expect(command).toBe("sized.ts --set steps=3 --one-model --no-deadlock");
   expect(plain(...command.split(" ")).code).toBe(12);
-  writeSpec({ safe: "sum < 3", fields: `checks: [${/^ {12}(\{ .* \})$/m.exec(stdout)![1]}],` });
+  writeSpec({
+    safe: "sum < 3",
+    fields: `checks: [${/add (\{ .* \}) to the field/.exec(prose(stdout))![1]}],`,
+  });
   expect(rowsOf().report.sizes).toMatchObject([{ role: "declared", outcome: "violated" }]);
 });
 
@@ -61,7 +64,7 @@ test("the option persistent switches restarts on, unless the spec does not toler
     code: 13,
     rows: ["holds nodes=3", "violated nodes=3, restart=1"],
   });
-  expect(plain(...fixed).stdout).toContain('notTolerated: ["restart"],');
+  expect(plain(...fixed).stdout).toContain('notTolerated: ["restart"] in defineSpec');
   writeSpec({ persistent: true, model: RESTARTS, fields: 'notTolerated: ["restart"],' });
   expect(rowsOf(...fixed)).toMatchObject({ code: 0, rows: ["holds nodes=3"] });
   expect(plain(...fixed, "--faults", "restart=1").code).toBe(13);
@@ -155,7 +158,10 @@ test("an endless larger size ends at the same count with any number of workers",
   const [one, two] = ["1", "2"].map((workers) => rowsOf("--nodes", "3", "--workers", workers));
   expect(one).toMatchObject({ code: 0, rows: ["holds nodes=3", "nothing-found nodes=3, steps=3"] });
   expect(two.report.sizes).toEqual(one.report.sizes);
-  expect(one.report.summary!.at(-1)!.text.join(" ")).toContain("Not searched to the end: nodes=3, steps=3.");
+  expect(one.report.summary).toContainEqual({
+    label: "Tried",
+    text: ["short searches found no bug with steps=3"],
+  });
 });
 
 test.each([

@@ -55,7 +55,7 @@ test.each(["--reduce", "--skip-idle"])("after %s, the ordinary search finds the 
   const { code, report } = rowsOf("pings.ts", method, "--one-model");
   expect(code).toBe(11);
   expect(report.sizes).toMatchObject([
-    { role: "main", outcome: "holds", scope: "safety only" },
+    { role: "main", outcome: "holds", scope: "safety; deadlocks unchecked" },
     { role: "omitted", outcome: "deadlock", isReported: true },
   ]);
   expect(report.command).toBe("npx dscheck pings.ts --one-model");
@@ -78,11 +78,12 @@ test("a class that the user excludes needs no row", () => {
   expect(rowsOf("pings.ts", "--reduce", "--one-model", "--no-deadlock")).toMatchObject({ code: 0, rows: [] });
 });
 
-test("a size that is too large for the ordinary search is covered by a smaller one, which the verdict names", () => {
+test("a size that is too large for the ordinary search is covered by a smaller one, as the rows say", () => {
   writePings();
   const { code, rows, report } = rowsOf("pings.ts", "--reduce", "--one-model", "--nodes", "20");
   expect([code, rows]).toEqual([0, ["holds nodes=20", "holds nodes=3"]]);
-  expect(report.summary!.at(-1)!.text[1]).toBe("The ordinary search has checked deadlocks with nodes=3.");
+  expect(report.sizes!.map(({ checks }) => checks!.deadlocks)).toEqual([false, true]);
+  expect(report.summary.at(-1)!.text[0]).toContain("no violation in 2 sizes, 1 checked only in part.");
 });
 
 test("if no size can be covered, the check has no verdict on that class", () => {

@@ -83,6 +83,6 @@ export default defineSpec({
   expect([code, report.parameters.top, largest.role]).toEqual([152, 500, "smaller"]);
   expect(largest.size!.count).toBe((Number(largest.parameters.top) + 1) ** 6);
   expect(report.summary!.at(-1)!.text[1]).toBe(
-    `The largest size that holds is ${largest.label} (safety only).`,
+    `The largest size that holds is ${largest.label} (safety; deadlocks unchecked).`,
   );
 });

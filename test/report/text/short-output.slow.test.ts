@@ -60,7 +60,7 @@ describe("a failure", () => {
   }, () => {
     const { stdout } = dscheck([...dqlite.split(" "), "--faults", "restart=0,writeError=1"]);
     expect(linesOf(stdout).length, stdout).toBeLessThanOrEqual(72);
-    expect(labelsOf(stdout)).toEqual(["States", "Command", "Cause", "Verdict"]);
+    expect(labelsOf(stdout)).toEqual(["Cause", "States", "Verdict"]);
     expect(stdout.replaceAll(/\s+/g, " ").match(/is the first that differs/g)).toHaveLength(1);
     for (let step = 1; step <= 13; step++)
       expect(stdout).toMatch(new RegExp(`^[* ][! ] +${step}  [A-Z]`, "m"));
@@ -74,7 +74,7 @@ describe("a failure", () => {
     m.action("Both", {}, (s) => s.set(note, 1).set(a, 1).set(b, 1));
     m.invariant("Zero", (s) => s.get(note) >= 0 && s.get(a) + s.get(b) === 0);`;
     expect(dscheck([scratch.write("both.ts", specText({ model }))]).stdout).toContain(
-      "Read      Step 1, Both, changed note, a and b. Zero read these values.",
+      "Cause     Step 1, Both, changed note, a and b. Zero read these values.",
     );
   });
 
@@ -94,8 +94,10 @@ describe("a failure", () => {
 
   test("advises the diagram, unless the command has written it", () => {
     scratch.write("on.ts", specText({ model: 'm.invariant("Off", (s) => !s.get(on));' }));
-    const [, words] = /diagram:\n +npx dscheck (.*)/.exec(dscheck(["on.ts"], scratch.directory).stdout)!;
-    const { stdout } = dscheck(words.split(" "), scratch.directory);
+    const [, words] = /diagram:\n +npx dscheck (.*)/.exec(
+      dscheck(["on.ts", "--verbose"], scratch.directory).stdout,
+    )!;
+    const { stdout } = dscheck([...words.split(" "), "--verbose"], scratch.directory);
     expect(stdout).toContain("Wrote the html report to trace.html");
     expect(stdout).not.toContain("diagram");
   });
@@ -104,8 +106,8 @@ describe("a failure", () => {
     const model = 'm.invariant("ThisPropertyHasALongNameThatFillsTheLine", () => false);';
     scratch.write("my first specs/a small spec.ts", specText({ model }));
     const { stdout } = dscheck(["my first specs/a small spec.ts"], scratch.directory);
-    expect(stdout).toMatch(/\(my first specs.a small spec\.ts:\d+\)/);
-    expect(stdout).toMatch(/^Command {3}npx dscheck ["']my first specs.a small spec\.ts["']$/m);
+    expect(stdout).toMatch(/at my first specs.a small spec\.ts:\d+\./);
+    expect(stdout).toMatch(/^ +npx dscheck diff ["']my first specs.a small spec\.ts["'] /m);
   });
 });
 
