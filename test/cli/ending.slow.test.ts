@@ -138,7 +138,7 @@ test("a report is not written over the spec", () => {
 
 test("the printed command does not turn a file that begins with a dash into an option", () => {
   scratch.write("-x.ts", specText({ model: 'm.invariant("Off", (s) => !s.get(on));' }));
-  const { code, stdout } = inNewProcess(["--", "-x.ts"], scratch.directory);
+  const { code, stdout } = inNewProcess(["--verbose", "--", "-x.ts"], scratch.directory);
   expect(code).toBe(12);
   expect(stdout).toMatch(/\nCommand {3}npx dscheck \.\/-x\.ts\n/);
 });

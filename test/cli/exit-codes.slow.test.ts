@@ -236,7 +236,7 @@ export default defineConfig({
     files: { "lock.ts": LOCK_TEXT },
     command: "lock.ts --simulate --vary --max-states 5000 --no-deadlock --types off",
     code: 12,
-    prints: "Invariant Closed is violated",
+    prints: "VIOLATED: invariant Closed",
   },
 ];
 

@@ -20,7 +20,7 @@ describe("the path of a spec", () => {
     expect(stderr).toBe("");
     expect(code).toBe(12);
     const read = (file: string): string => readFileSync(join(scratch.directory, file), "utf8");
-    expect(stdout).toContain(`Invariant Off is violated after 1 step (${folder}/s.ts:9)\n`);
+    expect(stdout).toContain(`Off (${folder}/s.ts:9) read`);
     expect(stdout).toContain(`::error file=${folder.replaceAll("%", "%25")}/s.ts,line=9,`);
     const [run] = JSON.parse(read("s.sarif")).runs;
     const { uri } = run.results[0].locations[0].physicalLocation.artifactLocation;
@@ -35,7 +35,7 @@ describe("the path of a spec", () => {
   test("below a working directory that has such a name", () => {
     scratch.write("josé 100%/specs/s.ts", VIOLATED);
     const { stdout } = dscheck(["specs/s.ts", "--report", "github=-"], join(scratch.directory, "josé 100%"));
-    expect(stdout).toContain("(specs/s.ts:9)\n");
+    expect(stdout).toContain("(specs/s.ts:9) read");
     expect(stdout).toContain("::error file=specs/s.ts,line=9,");
   });
 

@@ -60,7 +60,7 @@ test("a model of the Toolbox is checked and replayed, and places are those of it
   scratch.write(launch, launchOf({ modelCorrectnessInvariants: ["1next < 2"] }));
   expect(run(`Tickets.tla --config ${launch} --report json=r.json`)).toMatchObject({
     code: 12,
-    stdout: expect.stringMatching(/model_invariant_1 is violated after 2 steps\s+\(\S+Small.launch:15\)/),
+    stdout: expect.stringMatching(/model_invariant_1\s+\(\S+Small.launch:15\)\s+read/),
   });
   expect(dscheck(["replay", "r.json"], scratch.directory)).toMatchObject({
     code: 0,

@@ -36,7 +36,8 @@ export function summaryLines(
   const advice = compact ? firstAdvice(all, ADVICE_MAX[verdict === "stopped" ? "stopped" : "usual"]) : all;
   const isShort = compact && (sizes.length > 0 || violations.length > 0);
   // The same command with --verbose need not find the failure of a simulation again.
-  const isByChance = violations.length > 0 && result.simulation !== undefined && run.sizes === undefined;
+  const isByChance =
+    violations.length > 0 && (result.simulation ?? result.sampled) !== undefined && run.sizes === undefined;
   const hasCommand = (!isPass || expected?.met === false) && (hasCommands || isByChance);
   const ofMain = sizes.length > 0 && judgement.isPass ? " (main size)" : "";
   const counts = countsInWords(result, compact).map((text, at) => (at === 0 ? text + ofMain : text));

@@ -93,8 +93,8 @@ describe("dscheck reproduce", () => {
       const { code, stdout } = dscheck(["reproduce", "rd-13018", "--all", "--report", `html=${page}`]);
       expect(code).toBe(0);
       expect(stdout).toContain("Run 1 of 3: a third node believes that the old and the new primary");
-      expect(stdout).toContain("Invariant AcyclicReplication is violated after 3 steps");
-      expect(stdout).toContain("Invariant AcyclicReplication is violated after 5 steps");
+      expect(stdout).toContain("VIOLATED: invariant AcyclicReplication after 3 steps");
+      expect(stdout).toContain("VIOLATED: invariant AcyclicReplication after 5 steps");
       expect(stdout.match(/^As recorded: /gm)).toHaveLength(3);
       expect(existsSync(page)).toBe(true);
     } finally {

@@ -62,7 +62,7 @@ test("bugs prints the headline, and fails if it has only near matches", () => {
 test("reproduce shows the traces of a pattern, and that its repair holds", () => {
   const { code, stdout } = dscheck(["reproduce", "checkpoint", "--all", "--workers", "1"]);
   expect(code).toBe(0);
-  expect(stdout).toContain("Invariant NonePaidTwice is violated after 5 steps");
+  expect(stdout).toContain("VIOLATED: invariant NonePaidTwice after 5 steps");
   expect(stdout.match(/^As recorded: /gm)).toHaveLength(3);
 });
 

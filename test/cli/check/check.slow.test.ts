@@ -154,14 +154,13 @@ test("a trace of messages: what was sent and received, and the steps that matter
 });
 
 describe("output", () => {
-  test("the text of a counterexample has the command that prints it again", () => {
+  test("the verbose text of a counterexample has the command that prints it again", () => {
     const words = [PING, "--nodes", "3", "--faults", "loss=1"];
-    const { stdout, stderr } = dscheck(words);
+    const { stdout, stderr } = dscheck([...words, "--verbose"]);
     const command = /^Command {3}(.*)$/m.exec(stdout)![1]!;
     expect(stderr).toBe("");
     expect(command).toBe(`npx dscheck ${words.join(" ")}`);
-    const without = (text: string): string => text.replace(/^Time .*$/m, "");
-    expect(without(dscheck(command.split(" ").slice(2)).stdout)).toBe(without(stdout));
+    expect(dscheck(command.split(" ").slice(2)).stdout).toBe(dscheck(words).stdout);
   });
 
   test("every option that decides the verdict is in that command, quoted where a shell needs it", () => {

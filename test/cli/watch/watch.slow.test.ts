@@ -175,7 +175,7 @@ test("each save gives the report and one line of differences; errors are a line;
   expect(violated).toMatch(/VIOLATED.*\n\nChanged: verdict holds -> violated\n$/s);
 
   it.save("lib/last.ts", `// a comment\n${lastIs(9)}`);
-  expect(await it.printed("the same as before")).toContain("Invariant BelowFive is violated after 5 steps");
+  expect(await it.printed("the same as before")).toContain("VIOLATED: invariant BelowFive after 5 steps");
 
   it.save("lib/last.ts", "export const last = ;\n");
   expect(await it.printed("dscheck: ")).toBe(`
