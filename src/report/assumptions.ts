@@ -14,8 +14,19 @@ export function assumptionsOf(run: RunInfo, result: SearchResult): string[] {
   const ofSymmetry =
     run.trustsSymmetry && !hasDroppedSymmetry(result) ? ["the spec is symmetric (--trust-symmetry)"] : [];
   const ofAudit = result.shortAudit?.isComplete === false ? [UNAUDITED_STATES] : [];
-  const declared = [...(run.assumed ?? []), ...(result.assumed ?? [])];
+  const declared = [
+    ...(run.assumed ?? []),
+    ...(result.assumed ?? []),
+    ...(result.violations.length === 0 ? assumedOfRows(run) : []),
+  ];
   return [...new Set([...ofSymmetry, ...ofAudit, ...declared, ...ofShortcuts])];
+}
+
+/** The sentence on all shortcuts of a packaged spec contains a row's assumption on some of them. */
+function assumedOfRows({ sizes, shortcuts }: RunInfo): string[] {
+  const names = shortcuts?.isRecorded ? shortcuts.on.map(quoted) : [];
+  const all = sizes?.rows.flatMap(({ checks }) => checks?.assumed ?? []) ?? [];
+  return all.filter((text) => !names.some((name) => text.includes(name)));
 }
 
 /** Even a trusted symmetry is dropped if a trace refutes it, or if the ordered search checks a temporal property. */

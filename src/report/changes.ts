@@ -152,6 +152,11 @@ export function staysInNetwork(
   return parts.length > 0 && more >= arrived;
 }
 
+export function isInFlight({ network, message }: TraceMessage, state: ItfState): boolean {
+  const links = mapEntries(state[network] ?? null) ?? [];
+  return links.some(([, part]) => copiesIn(part).some((other) => same(other, message)));
+}
+
 interface NetworkPart extends ValueChange {
   readonly to: Itf;
 }

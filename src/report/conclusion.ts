@@ -96,9 +96,13 @@ function kindOf(run: RunInfo, result: SearchResult, { verdict, isPass }: Judgeme
     if (refines && isPass) return verdict === "holds" ? "refines" : "refines-within";
   }
   const hasChecked = properties.length > 0 || run.deadlockChecked || run.hasAssertions || onlyAssumes(run);
-  if (isPass && (!hasChecked || coversNothing(run, result))) return "counted";
-  // A pass claims no more than its weakest row.
-  return isPass && run.sizes?.rows.some(({ checks }) => checks?.isBounded) ? "holds-within" : verdict;
+  return isPass && (!hasChecked || coversNothing(run, result)) ? "counted" : verdict;
+}
+
+/** A pass claims no more than its weakest row. */
+function withRows(judgement: Judgement, { sizes }: RunInfo): Judgement {
+  const isBounded = judgement.isPass && sizes?.rows.some(({ checks }) => checks?.isBounded);
+  return isBounded ? { ...judgement, verdict: "holds-within" } : judgement;
 }
 
 /** Whether a check with "any" has no property left of which it can say that it holds. */
@@ -136,7 +140,7 @@ export function lacksTemporal(
 
 export function conclusionOf(run: RunInfo, result: SearchResult): Conclusion {
   const { bounds, properties, stopped, violations } = result;
-  const judgement = judgementOf(result);
+  const judgement = withRows(judgementOf(result), run);
   const kind = kindOf(run, result, judgement);
   const hasFailed = judgement.error !== null || (kind === "failed" && violations.length === 0);
   const checked = new Set(properties.flatMap((one) => (one.verdict === "not-checked" ? [] : one.name)));

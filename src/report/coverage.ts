@@ -2,7 +2,6 @@
 
 import type { SearchResult } from "../search/result.ts";
 import { conclusionOf } from "./conclusion.ts";
-import { limitsIn } from "./limits.ts";
 import type { RunInfo } from "./run-info.ts";
 import type { RowChecks, SizeRow } from "./sizes.ts";
 
@@ -28,12 +27,17 @@ export function checksOf(run: RunInfo, result: SearchResult): RowChecks {
   const { faults, notChecked, bounds } = conclusionOf(run, result);
   const named = (verdict: string): string[] =>
     result.properties.flatMap((one) => (one.verdict === verdict ? one.name : []));
+  const budgets = [...new Set([...Object.keys(faults), ...(run.faultsOn ?? [])])];
+  const actions = run.declared.actions.filter(
+    ({ name, fault }) => fault && result.coverage.actions[name]?.enabled,
+  );
   return {
     holding: named("holds"),
     reached: named("reached"),
     deadlocks: !notChecked.deadlocks,
-    faults: [...new Set([...Object.keys(faults), ...(run.faultsOn ?? [])])],
-    limits: limitsIn(run, result),
+    faults: budgets.length > 0 ? budgets : actions.map(({ name }) => name),
+    faultScopes: run.faults ?? [],
+    mayHideDeadlock: result.excused !== undefined || result.mayBeStuck === true,
     assumed: [...(run.assumed ?? []), ...(result.assumed ?? [])],
     isBounded: bounds !== null && bounds.length > 0,
   };
@@ -42,6 +46,12 @@ export function checksOf(run: RunInfo, result: SearchResult): RowChecks {
 /** Returns the rows that make a claim about their whole size. */
 export function completeRows(rows: readonly SizeRow[]): SizeRow[] {
   return rows.filter(({ outcome, checks }) => outcome === "holds" && checks !== undefined);
+}
+
+/** Several methods may have searched one size. */
+export function bySize(rows: readonly SizeRow[]): SizeRow[][] {
+  const keyOf = ({ parameters }: SizeRow): string => JSON.stringify(Object.entries(parameters).sort());
+  return [...Map.groupBy(rows, keyOf).values()];
 }
 
 export function coverageOf(run: RunInfo, result: SearchResult): RowsCoverage {
@@ -55,7 +65,7 @@ export function coverageOf(run: RunInfo, result: SearchResult): RowsCoverage {
   const claims = run.declared.properties.filter(({ kind }) => kind !== "reachable").map(({ name }) => name);
   const deadlockCount = all.filter(({ deadlocks }) => deadlocks).length;
   return {
-    sizeCount: all.length,
+    sizeCount: run.sizes === undefined ? own.length : bySize(completeRows(run.sizes.rows)).length,
     properties: {
       inAll: holding.filter(isInAll),
       inSome: holding.filter((name) => !isInAll(name)),

@@ -23,15 +23,13 @@ export function parameterOfLimit(
 /** The end of the name of a limit that is the size of a set of ids. */
 export const IDS = " ids";
 
-/** Returns the size of each set of ids, each bound that the search has reached, and each fault that is on. */
+/** Returns the size of each set of ids, each bound, and each fault that is on. */
 export function limitsIn(run: RunInfo, { bounds }: SearchResult): Record<string, number | "any"> {
-  const applying = bounds.filter(({ limit, hit, kind }) => limit && (hit || kind === "fault"));
-  const limits = [
-    ...applying.map(({ name, limit }) => [name, limit!] as const),
-    ...(run.unlimitedFaults ?? []).map((name) => [name, "any"] as const),
-  ];
+  const named = (name: string, limit: number | "any", otherwise = name) =>
+    [parameterOfLimit(run, name, limit) ?? otherwise, limit] as const;
   return Object.fromEntries([
-    ...run.declared.idSets.map(({ name, members }) => [name + IDS, members.length]),
-    ...limits.map(([name, limit]) => [parameterOfLimit(run, name, limit) ?? name, limit]),
+    ...run.declared.idSets.map(({ name, members }) => named(name, members.length, name + IDS)),
+    ...bounds.flatMap(({ name, limit }) => (limit ? [named(name, limit)] : [])),
+    ...(run.unlimitedFaults ?? []).map((name) => named(name, "any")),
   ]);
 }

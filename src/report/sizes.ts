@@ -1,4 +1,5 @@
 /** The rows of a check that has searched several sizes of its model. Each row claims only what its own search has shown. */
+import type { AppliedFault } from "../search/result.ts";
 import type { Doubt } from "./doubts.ts";
 
 /** What a complete search has shown. */
@@ -8,10 +9,12 @@ export interface RowChecks {
   readonly reached: readonly string[];
   /** Whether deadlocks were checked. */
   readonly deadlocks: boolean;
-  /** The faults that were on. */
+  /** The faults that were on. Without a budget, they have the names of their actions. */
   readonly faults: readonly string[];
-  /** The sizes of its sets of ids, as in `node ids`, its faults, and the bounds that it has reached. */
-  readonly limits: Readonly<Record<string, number | "any">>;
+  /** What those faults do and do not affect. */
+  readonly faultScopes: readonly AppliedFault[];
+  /** Whether a state at a bound may be a deadlock all the same. */
+  readonly mayHideDeadlock: boolean;
   /** The unchecked claims of the spec on which the row rests. */
   readonly assumed: readonly string[];
   /** Whether a bound has cut off some behaviours. */
@@ -39,6 +42,8 @@ export interface SizeRow {
   readonly name?: string;
   /** The values of all parameters. A skipped row may lack those that have their defaults. */
   readonly parameters: Readonly<Record<string, number | boolean | string>>;
+  /** The sizes of its sets of ids, as in `node ids`, its bounds and its faults. Absent for a skipped row. */
+  readonly limits?: Readonly<Record<string, number | "any">>;
   /** Such as `nodes=3, restart=1`: the number of nodes, and the values that neither the command nor a default gives. */
   readonly label: string;
   /** `holds` means within the row's bounds, and without the properties of `notChecked`. */

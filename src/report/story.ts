@@ -14,7 +14,7 @@ import {
   type Violation,
   writersOf,
 } from "../engine/step/trace.ts";
-import { changesOf, isSetChange, type StateChange } from "./changes.ts";
+import { changesOf, isInFlight, isSetChange, type StateChange } from "./changes.ts";
 import { comparisonSentences } from "./difference.ts";
 import { format, formatMessage, recordFields, same } from "./itf.ts";
 import { fairnessSentences, lassoSentences } from "./lasso.ts";
@@ -142,12 +142,15 @@ function linksOf(violation: Violation, opening: readonly string[]): string[] {
   return [...overtaking, ...sentencesOf(violation, chosen)];
 }
 
-/** Returns a sentence if a marked step has received a message before an earlier one of its type, from another marked step. */
+/** Returns a sentence if a marked step has received a message while one of its type, from an earlier marked step, is in flight. */
 function overtakingSentences({ trace, causes = [] }: Violation): string[] {
   for (const { step, by, message } of causes) {
     if (message === undefined || by === null || !trace[by].relevant) continue;
     const isOnLink = (other: TraceMessage): boolean =>
-      other.from === message.from && other.to === message.to && typeOf(other) === typeOf(message);
+      other.network === message.network &&
+      other.from === message.from &&
+      other.to === message.to &&
+      typeOf(other) === typeOf(message);
     const hasArrived = (sent: TraceMessage): boolean =>
       trace
         .slice(0, by + 1)
@@ -158,7 +161,11 @@ function overtakingSentences({ trace, causes = [] }: Violation): string[] {
         );
     const earlier = trace
       .slice(0, step)
-      .find(({ relevant, sent }) => relevant && sent.some((one) => isOnLink(one) && !hasArrived(one)));
+      .find(
+        ({ relevant, sent }) =>
+          relevant &&
+          sent.some((one) => isOnLink(one) && isInFlight(one, trace[by].state) && !hasArrived(one)),
+      );
     if (earlier !== undefined)
       return [
         `Step ${by} received the ${typeOf(message)} of step ${step} before that of step ${earlier.step}.`,

@@ -26,7 +26,6 @@ const spec = scratch.write(
     m.eventually("Starts", (s) => s.left(pings) < p.pings);`,
   }),
 );
-const UNCHECKED = "Deadlocks and the temporal property Starts were NOT CHECKED (--reduce).";
 
 const check = (...words: string[]) => dscheck([spec, "--reduce", ...words], scratch.directory);
 const inOneLine = (text: string): string => text.replaceAll(/\s+/g, " ");
@@ -38,7 +37,7 @@ test("every report counts sets, and names what was not checked", () => {
     readFileSync(join(scratch.directory, `report.${format}`), "utf8"),
   );
   expect(code).toBe(EXIT.ok);
-  expect(inOneLine(stdout)).toContain(`every checked property holds within the listed bounds. ${UNCHECKED}`);
+  expect(inOneLine(stdout)).toMatch(/4 sets safety; deadlocks unchecked \(main\) \d+ everything/);
   expect(stdout).toMatch(/^Sets +13 generated, 4 stored, 0 queued/m);
   expect(stdout).not.toContain("m.rounds");
   expect(JSON.parse(json)).toMatchObject({
@@ -65,7 +64,9 @@ test("the verdict says why the ordinary search ran", () => {
   const text = inOneLine(check("--property", "Starts").stdout);
   expect(text).toContain("The ordinary search ran, because only temporal properties are checked.");
   expect(text).toMatch(/States \d+ generated/);
-  expect(text).toContain("Search m.rounds was off, because the ordinary search ran");
+  expect(inOneLine(check("--property", "Starts", "--verbose").stdout)).toContain(
+    "m.rounds was off, because the ordinary search ran",
+  );
 });
 
 test("the report says why the rounds were off", { tags: "costly" }, () => {
@@ -105,8 +106,9 @@ test.each([
   ["--skip-property C", "--skip-property C --skip-property A --skip-property B"],
   ["--property A --property B --property Low", "--property Low"],
 ])("after %s, the report gives the command with which rounds apply", (given, advised) => {
-  const run = (words: string) => dscheck([echoes, "--reduce", "--no-deadlock", ...words.split(" ")]).stdout;
-  const [, command] = /A and B prevent rounds.*\n(.*)/.exec(run(given))!;
+  const run = (words: string) =>
+    dscheck([echoes, "--reduce", "--no-deadlock", "--verbose", ...words.split(" ")]).stdout;
+  const [, command] = /A and B prevent rounds[^:]*:\n(.*)/.exec(run(given))!;
   expect(command.match(/--\S*property \w+/g)?.join(" ")).toBe(advised);
   expect(run(advised)).toContain("steps were taken in the order of their rounds");
 });

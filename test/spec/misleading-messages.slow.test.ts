@@ -70,6 +70,7 @@ test("a power loss is said to lose the persistent values that were not synced", 
     m.invariant("Once", (s) => s.get(opened) <= 1);`,
     "--faults",
     "powerLoss=1",
+    "--verbose",
   );
   expect(code).toBe(12);
   expect(text).toContain("loses its volatile data and the persistent values that were not synced");

@@ -271,7 +271,9 @@ describe("an exception is reported with the line that threw", () => {
     ],
   ])("%s", (_, model, headline) => {
     const { path, line } = specWith(`${TICK}\n${model}`);
-    expect(dscheck([path]).stdout.replaceAll(/\s+/g, " ")).toContain(`${headline} (${path}:${line})`);
+    expect(dscheck([path, "--verbose"]).stdout.replaceAll(/\s+/g, " ")).toContain(
+      `${headline} (${path}:${line})`,
+    );
   });
 
   test.each<[string, string, string]>([
@@ -448,7 +450,7 @@ test.each([[[]], [["--reduce"]], [["--simulate", "--max-states", "100"]]])(
       s.update(server, i, (me) => me.set("term", me.log.last() < 1 ? 1 : 2))); // wrong
       m.invariant("Small", { i: nodes }, (s, { i }) => s.get(server, i).term < 3);`);
     const { code, stdout } = dscheck([path, "--workers", "1", ...options]);
-    expect(stdout).toContain(`mistake.ts:${line})`);
+    expect(stdout).toMatch(new RegExp(`mistake\\.ts:${line}\\b`));
     expect(code).toBe(75);
   },
 );

@@ -46,7 +46,9 @@ export function widerCheck({ run, result, options, asked }: AdvisedCheck): Advic
 
 function untriedFaults(run: RunInfo): string[] {
   const rows = run.sizes?.rows.filter(({ outcome }) => outcome !== "skipped") ?? [];
-  return faultsOffIn(run).filter((name) => rows.every(({ parameters }) => !parameters[name]));
+  return faultsOffIn(run).filter((name) =>
+    rows.every(({ parameters, limits }) => !parameters[name] && !limits?.[name]),
+  );
 }
 
 /** A bug may need several changes, so one command has them all. A real library has its own advice. */
@@ -55,14 +57,18 @@ export function widerSimulation({ run, result, options }: AdvisedCheck): Advice[
   if (conclusionOf(run, result).kind !== "nothing-found" || !isOwnModel) return [];
   const faults = faultsOffIn(run);
   const vary = options.varies ? undefined : varyFor(run, result);
+  // A user who names the parameters to vary may have a reason to leave the others alone, such as a constant quorum.
+  const fixed = Object.entries((options.varied ? undefined : result.simulation?.fixed?.parameters) ?? {});
   const gaps = [
     ...(faults.length === 0 ? [] : [`a fault that was off (${faults.join(", ")})`]),
+    ...fixed.map(([name]) => `a higher value of ${name}`),
     ...(vary === undefined ? [] : ["higher bounds"]),
   ];
   if (gaps.length === 0) return [];
   const { repeat, ...given } = { ...options.given, ...(vary && { vary }) };
   const amounts = Object.fromEntries(faults.map((name) => [name, 1]));
-  const parameters = withValues(options.parameters, amounts, "faults");
+  const raised = Object.fromEntries(fixed.map(([name, value]) => [name, value + 1]));
+  const parameters = withValues(withValues(options.parameters, amounts, "faults"), raised);
   const command = commandFor(run.file, { ...options, given, parameters }, true);
   return [{ reason: `A bug may need ${listed(gaps, "or")}. To try that:`, commands: [command] }];
 }

@@ -40,12 +40,12 @@ function isEntry(row: SearchedRow): boolean {
 
 export function sizesOf(rows: readonly EndedRow[], deciding: SearchedRow, asked: CheckedOptions): SizeTable {
   const temporal = temporalIn(rows);
-  const listed = rows.flatMap((row) => [
-    ...(isSearched(row) ? listedSteps(row, row.run, completeSpendsOf(row), asked) : []),
-    row === deciding
-      ? asReported(listedRow(row, asked, temporal), deciding)
-      : listedRow(row, asked, temporal),
-  ]);
+  const listed = rows.flatMap((row) => {
+    const whole = listedRow(row, asked, temporal);
+    const steps = isSearched(row) ? listedSteps(row, row.run, completeSpendsOf(row), asked) : [];
+    const last = row === deciding ? asReported(whole, deciding) : whole;
+    return [...steps.map((step) => ({ ...step, limits: whole.limits! })), last];
+  });
   if (!judgementOf(deciding.result).isPass) return { rows: listed, settled: [], doubts: [] };
   const searched = rows.filter(isSearched);
   const own = Object.groupBy(doubtsOfRow(deciding), (doubt) =>

@@ -5,6 +5,7 @@ import { conclusionOf } from "../../report/conclusion.ts";
 import { storedOf } from "../../report/counts.ts";
 import { checksOf } from "../../report/coverage.ts";
 import { isTemporal } from "../../report/lasso.ts";
+import { limitsIn } from "../../report/limits.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SizeRow } from "../../report/sizes.ts";
 import type { GivenParameter } from "../options/option-table.ts";
@@ -36,6 +37,7 @@ export function listedRow(row: EndedRow, asked: CheckedOptions, temporal = tempo
   return {
     ...about,
     parameters: run.parameters,
+    limits: limitsIn(run, result),
     outcome,
     size: sizeOf(row),
     notChecked: { properties, deadlocks },

@@ -46,15 +46,23 @@ export function claimParagraphs(
   const assumed = assumptionsInWords(run, conclusion, compact);
   const caveats = caveatsInWords(run, result, conclusion, assumed.length > 0);
   const ofSizes = run.sizes === undefined ? [] : originInWords(run.sizes, conclusion.isPass);
-  const hasOtherRows = compact && run.sizes !== undefined && result.violations.length === 0;
+  const ofOneSize = (texts: readonly string[]): string[] =>
+    texts.map((text, at) =>
+      rows.length > 0 && at === 0 ? `in the ${conclusion.isPass ? "main" : "undecided"} size: ${text}` : text,
+    );
+  const hasOtherRows = run.sizes !== undefined && result.violations.length === 0;
   return {
     checked:
       isTabled && conclusion.isPass
         ? [...checkedInRows(run, result), ...coverageInWords(run, result, compact)]
         : [...(compact ? checkedInWords(run, result) : []), ...coverageInWords(run, result, compact)],
-    bounds: hasScope && !isTabled ? boundsInWords(run, result, compact) : [],
-    faults: isTabled ? faultsBesideTable(run, result) : hasScope ? faultsOfRun(run, result, compact) : [],
-    tried: hasOtherRows ? triedInWords(run.sizes!) : [],
+    bounds: hasScope && !isTabled ? ofOneSize(boundsInWords(run, result, compact)) : [],
+    faults: isTabled
+      ? faultsBesideTable(run, result)
+      : hasScope
+        ? ofOneSize(faultsOfRun(run, result, compact))
+        : [],
+    tried: hasOtherRows && compact ? triedInWords(run.sizes!) : [],
     leftOut: hasOtherRows && conclusion.isPass ? leftOutInWords(run, result) : [],
     assumed:
       assumed.length === 0

@@ -44,6 +44,10 @@ export function checkedInRows(run: RunInfo, result: SearchResult): string[] {
   const { inAll, inSome } = properties;
   const isMany = inAll.length + inSome.length > NAMES_MAX || inAll.length === 0;
   const where = deadlocks === "some" ? " where checked" : "";
+  const mayHide = run.sizes!.rows.some(({ checks }) => checks?.deadlocks && checks.mayHideDeadlock);
+  const ofDeadlocks = result.mayBeStuck
+    ? noDeadlock(result)
+    : `no deadlock${where}${mayHide ? ", but a bound may hide one" : ""}`;
   const parts = [
     ...(isMany && inSome.length > 0
       ? [`${holdInWords(run, [...inAll, ...inSome])} where checked`]
@@ -52,7 +56,7 @@ export function checkedInRows(run: RunInfo, result: SearchResult): string[] {
           ...(inSome.length === 0 ? [] : [`${holdInWords(run, inSome)} where checked`]),
         ]),
     ...(reached.length === 0 ? [] : [goalsInWords(reached)]),
-    ...(deadlocks === "none" ? [] : [noDeadlock(result, where)]),
+    ...(deadlocks === "none" ? [] : [ofDeadlocks]),
   ];
   return parts.length === 0 ? [] : [parts.join("; ")];
 }
@@ -88,11 +92,11 @@ export function checkedInWords(run: RunInfo, result: SearchResult): string[] {
   ];
 }
 
-function noDeadlock({ excused, mayBeStuck }: SearchResult, where = ""): string {
+function noDeadlock({ excused, mayBeStuck }: SearchResult): string {
   if (mayBeStuck) return "no state lacks a step, but it is undecided whether each can reach a final state";
   return excused === undefined
-    ? `no deadlock${where}`
-    : `no deadlock${where}, but a bound may hide one${where === "" ? ` in ${plural(excused, "state")}` : ""}`;
+    ? "no deadlock"
+    : `no deadlock, but a bound may hide one in ${plural(excused, "state")}`;
 }
 
 /** Returns the entry of a property in the table. `complete` is whether the search saw every state. */
@@ -170,15 +174,10 @@ function sizesOf(run: RunInfo, hasBounds: boolean): string[] {
 
 /** Adds the shortcuts of a packaged spec to the conclusion's assumptions. The compact form only counts shortcuts. */
 export function assumptionsInWords(
-  { shortcuts, sizes }: RunInfo,
-  conclusion: Conclusion,
+  { shortcuts }: RunInfo,
+  { assumed }: Conclusion,
   compact: boolean,
 ): string[] {
-  const ofRows = conclusion.isPass ? (sizes?.rows ?? []).flatMap(({ checks }) => checks?.assumed ?? []) : [];
-  // The sentence on all shortcuts contains a row's assumption on some of them.
-  const isOfShortcut = (text: string): boolean =>
-    shortcuts?.isRecorded === true && shortcuts.on.some((name) => text.includes(quoted(name)));
-  const assumed = [...new Set([...conclusion.assumed, ...ofRows.filter((text) => !isOfShortcut(text))])];
   if (shortcuts === undefined) return [...assumed];
   const all = namesOf(shortcuts);
   const claim = (names: readonly string[]): string => {

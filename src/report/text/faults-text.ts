@@ -57,8 +57,12 @@ function holdsWithLoss(run: RunInfo, result: SearchResult): boolean {
 
 /** A table has the number of each fault, so only what it cannot show remains. */
 export function faultsBesideTable(run: RunInfo, result: SearchResult): string[] {
+  const scopes = [
+    ...(run.faults ?? []),
+    ...run.sizes!.rows.flatMap(({ checks }) => checks?.faultScopes ?? []),
+  ];
   return [
-    ...faultsInWords(run.faults ?? [], true),
+    ...new Set(faultsInWords(scopes, true)),
     ...(run.hasByzantineQuorum ? ["the faulty nodes of byzantineQuorum()"] : []),
     ...(holdsWithLoss(run, result) ? ["in the main size, the invariants also hold with message loss"] : []),
   ];

@@ -95,9 +95,10 @@ export function legend(
   { origin, isAbbreviated, hasPlace }: LegendOptions,
 ): string {
   const { trace, property, instance, location, causes, ending, cannotEnd } = violation;
-  const failure = [instance && property + instance, location && `at ${placeInWords(violation)}`].filter(
-    Boolean,
-  );
+  const failure = [
+    instance && property + instance,
+    location && !violation.stack?.length && `at ${placeInWords(violation)}`,
+  ].filter(Boolean);
   const place =
     hasPlace && failure.length > 0 ? [`The failure is ${instance && "in "}${failure.join(" ")}.`] : [];
   if (trace.length === 1) return [...place, "The trace has only this state."].join(" ");

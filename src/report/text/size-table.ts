@@ -34,17 +34,24 @@ export function sizeTable(rows: readonly SizeRow[], columnsMax = Infinity): Size
   };
 }
 
+/** Returns the parameters and limits that differ. A bound that always has the value of such a parameter adds nothing. */
 export function differingParameters(rows: readonly SizeRow[]): string[] {
-  const names = new Set(rows.flatMap(({ parameters }) => Object.keys(parameters)));
-  const searched = rows.filter(({ outcome }) => outcome !== "skipped");
   const valuesOf = (name: string): string[] =>
-    rows.flatMap((row) => (searched.includes(row) || name in row.parameters ? valueIn(row, name) : []));
-  return [...names].filter((name) => new Set(valuesOf(name)).size > 1);
+    rows.map((row) => valueIn(row, name)).filter((value) => value !== "");
+  const differing = (names: readonly string[]): string[] =>
+    [...new Set(names)].filter((name) => new Set(valuesOf(name)).size > 1);
+  const parameters = differing(rows.flatMap((row) => Object.keys(row.parameters)));
+  const isNew = (name: string): boolean =>
+    rows.some(({ checks }) => checks?.faults.includes(name) && !parameters.includes(name)) ||
+    !parameters.some((other) =>
+      rows.every((row) => !row.limits || valueIn(row, name) === valueIn(row, other)),
+    );
+  return [...parameters, ...differing(rows.flatMap(({ limits = {} }) => Object.keys(limits))).filter(isNew)];
 }
 
 /** A standard fault is a parameter only where the row sets it. A skipped row has only the values that it changes. */
-export function valueIn({ parameters, outcome, checks }: SizeRow, name: string): string {
-  return String(parameters[name] ?? checks?.limits[name] ?? (outcome === "skipped" ? "" : 0));
+export function valueIn({ parameters, outcome, limits }: SizeRow, name: string): string {
+  return String(parameters[name] ?? limits?.[name] ?? (outcome === "skipped" ? "" : 0));
 }
 
 /** Whether a value differs from that of the main size. */

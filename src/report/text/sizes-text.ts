@@ -1,7 +1,7 @@
 /** The words for the rows of several sizes. No sentence joins the bounds of two rows. */
 import { columns, listed, plural } from "../../base/text/layout.ts";
 import type { SearchResult } from "../../search/result.ts";
-import { completeRows, coverageOf } from "../coverage.ts";
+import { bySize, completeRows, coverageOf } from "../coverage.ts";
 import { IDS } from "../limits.ts";
 import type { RunInfo } from "../run-info.ts";
 import type { SizeRow, SizeTable } from "../sizes.ts";
@@ -74,13 +74,9 @@ export function commonInWords({ parameters, atDefault = [] }: RunInfo, rows: rea
     ([name, value]) =>
       !differing.includes(name) && (!atDefault.includes(name) || (typeof value === "number" && value > 0)),
   );
-  const all = completeRows(rows).flatMap(({ checks }) => Object.entries(checks!.limits));
-  const isCommon = ([name, limit]: (typeof all)[number]): boolean =>
-    !differing.includes(name) && all.every((other) => other[0] !== name || other[1] === limit);
-  // A parameter with the size of a set of ids is most likely its cause.
-  const isSaid = ([name, limit]: (typeof all)[number]): boolean =>
-    name.endsWith(IDS) && values.some(([, value]) => value === limit);
-  const limits = all.filter((limit) => isCommon(limit) && !isSaid(limit));
+  const limits = Object.entries(rows[0].limits ?? {}).filter(([name, limit]) =>
+    rows.every((row) => row.limits?.[name] === limit),
+  );
   return [
     ...new Set(
       [...values, ...limits].map(([name, value]) =>
@@ -127,7 +123,12 @@ export function triedInWords({ rows }: SizeTable): string[] {
 }
 
 function differences(row: SizeRow, other: SizeRow): string {
-  return listed(differingParameters([row, other]).map((name) => `${name}=${valueIn(row, name)}`));
+  const isSet = (name: string): boolean => name in row.parameters || name in other.parameters;
+  return listed(
+    differingParameters([row, other])
+      .filter(isSet)
+      .map((name) => `${name}=${valueIn(row, name)}`),
+  );
 }
 
 /** Says what no row of a pass has searched. A report without a table has a line for its faults. */
@@ -139,7 +140,9 @@ export function leftOutInWords(run: RunInfo, result: SearchResult): string[] {
   );
   const ofTable = [
     ...(deadlocks === "none" ? ["deadlocks"] : []),
-    faults.on.length === 0 ? "all faults" : listed([...faults.neverOn, "other faults"]),
+    faults.on.length === 0 && !run.hasByzantineQuorum
+      ? "all faults"
+      : listed([...faults.neverOn, "other faults"]),
     "a full search of larger sizes",
   ];
   const parts = [
@@ -155,9 +158,10 @@ function nameOf({ role, name, label }: SizeRow): string {
 
 /** The verdict of a pass with a table. It claims for each size only what that row says. */
 export function passInWords(rows: readonly SizeRow[]): string {
-  const { length } = rows.filter(({ scope }) => scope !== undefined);
-  const some = length === rows.length ? "each" : length;
-  return `no violation in ${plural(rows.length, "size")}${length === 0 ? "" : `, ${some} checked only in part`}`;
+  const sizes = bySize(rows);
+  const { length } = sizes.filter((same) => same.every(({ scope }) => scope !== undefined));
+  const some = length < sizes.length ? ` ${length}` : length > 1 ? " each" : "";
+  return `no violation in ${plural(sizes.length, "size")}${length === 0 ? "" : `,${some} checked only in part`}`;
 }
 
 /** Returns the sentences that a failure or a missing verdict needs about its size. */

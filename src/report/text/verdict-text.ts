@@ -42,7 +42,7 @@ function claimInWords(run: RunInfo, result: SearchResult): string {
     ...causesInWords(result),
     ...toleratedInWords(result),
     ...(isTabled
-      ? [...leftOutInWords(run), ...withdrawnInWords(run, result)]
+      ? [...leftOutInWords(run), ...withdrawnInWords(run, result), ...ineffectiveInWords(result)]
       : skippingInWords({ run, result })),
     ...oneOfEachGroup(run.shortcuts?.switchedOff).map(switchedOffInWords),
     ...formerModelInWords(run),
@@ -77,6 +77,7 @@ export function blindSpotsInWords({ run, result }: { run: RunInfo; result: Searc
     ...withdrawnInWords(run, result),
     ...skipIdleInWords(result),
     ...reduceInWords(run, result),
+    ...ineffectiveInWords(result),
   ];
 }
 
@@ -123,9 +124,16 @@ function shortAuditInWords({ shortAudit }: SearchResult): string[] {
 }
 
 function skipIdleInWords({ skipIdle, failure }: SearchResult): string[] {
-  if (skipIdle === undefined || failure !== null) return [];
-  const unchecked = "Deadlocks were NOT CHECKED (--skip-idle).";
-  return skipIdle.applied ? [unchecked] : [unchecked, `No steps were skipped, because ${skipIdle.because}.`];
+  return skipIdle === undefined || failure !== null ? [] : ["Deadlocks were NOT CHECKED (--skip-idle)."];
+}
+
+/** Says why an option has had no effect. */
+function ineffectiveInWords({ skipIdle, reduce, failure }: SearchResult): string[] {
+  if (failure !== null) return [];
+  return [
+    ...(skipIdle?.applied === false ? [`No steps were skipped, because ${skipIdle.because}.`] : []),
+    ...(reduce?.applied === false ? [`The ordinary search ran, because ${reduce.because}.`] : []),
+  ];
 }
 
 function reduceInWords(run: RunInfo, { reduce, failure, properties }: SearchResult): string[] {
@@ -135,7 +143,7 @@ function reduceInWords(run: RunInfo, { reduce, failure, properties }: SearchResu
     .map(({ name }) => name);
   const others = `the temporal ${temporal.length === 1 ? "property" : "properties"} ${temporal.join(", ")}`;
   const unchecked = `Deadlocks${temporal.length === 0 ? "" : ` and ${others}`} were NOT CHECKED (${reduceOption(run)}).`;
-  return reduce.applied ? [unchecked] : [unchecked, `The ordinary search ran, because ${reduce.because}.`];
+  return [unchecked];
 }
 
 const ENDS_IN_COMMAND = /: npx dscheck (?!.*[.;] )/;

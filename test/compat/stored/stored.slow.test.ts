@@ -71,7 +71,7 @@ const differs = (version: string, stored: string): boolean =>
 
 test("every stored directory is tested, and every listed difference belongs to one", () => {
   const names = readdirSync(HERE, { withFileTypes: true }).filter((entry) => entry.isDirectory());
-  expect(names.map(({ name }) => name).sort()).toEqual(["added-invariant", "corrected", "deleted-methods", "spec"]);
+  expect(names.map(({ name }) => name).sort()).toEqual(["added-invariant", "corrected", "deleted-methods", "same-initial", "spec"]);
   expect(FROZEN_VERSIONS.toSorted()).toEqual(VERSIONS.toSorted());
   for (const { releases, stored } of DIFFERENCES)
     for (const release of releases) expect(existsSync(frozen(release, "stored", stored))).toBe(true);

@@ -24,7 +24,7 @@ const spec = scratch.write(
       m.reachable("Drained", (s) => s.get(sent) === 4 && nodes.every((i) => s.mailbox(net, i).isEmpty()));`,
   }),
 );
-const UNCHECKED = "Deadlocks were NOT CHECKED";
+const UNCHECKED = "deadlocks unchecked";
 const BECAUSE = "reachable Drained depends on whether a message has left the network";
 const APPLIED = {
   verdict: "holds",
@@ -42,7 +42,7 @@ test("the JSON report says that steps were skipped", () => {
 
 test("the verdict says why no steps were skipped", () => {
   const text = inOneLine(check("--set", "reads=1").stdout);
-  expect(text).toContain(`${UNCHECKED} (--skip-idle). No steps were skipped, because ${BECAUSE}.`);
+  expect(text).toContain(`No steps were skipped, because ${BECAUSE}.`);
   expect(text).toContain("254 distinct");
 });
 

@@ -37,7 +37,9 @@ test("an error in a state that only a wrong drop reaches is not reported", () =>
 });
 
 test("an attempt that a wrong drop makes endless is refuted before its end", () => {
-  const { verdict, states } = JSON.parse(check("endless after a wrong drop", "--format=json").stdout);
+  const { verdict, states } = JSON.parse(
+    check("endless after a wrong drop", "--format=json", "--no-strict").stdout,
+  );
   // The initial state, the state after sending, and one after each of the three deliveries.
   expect([verdict, states.distinct]).toEqual(["holds", 5]);
 });

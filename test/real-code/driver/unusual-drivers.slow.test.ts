@@ -25,7 +25,7 @@ describe("a driver function whose data loses nothing that is read", () => {
   ])("%s holds, but has a doubt about the field %s", async (spec, field) => {
     expect(await check(spec, {})).toMatchObject({
       exitCode: 150,
-      verdict: expect.stringMatching(/^holds/),
+      verdict: "in-doubt",
       states: { generated: 21, distinct: 15 },
       noteIds: [`driver-data:${field}`],
     });

@@ -53,6 +53,21 @@ describe("a pass", () => {
     expect(reportOf(COUNTERS, STEPS + checks).stdout).toMatch(/^ {2}3 +\d+ {2}safety only$/m);
   });
 
+  test("gives a column to a limit that is no parameter, and keeps what limits any row", () => {
+    const { stdout, prose } = reportOf(
+      `const nodes = m.scalarset("node", 2);
+      const count = m.perNode("count", nodes, 0, { persistent: true });
+      const top = m.bound("top", 2 * p.steps);
+      m.faults(nodes, { crash: p.steps - 2 });
+      if (p.steps > 2) m.assume("disks never lie");
+      m.action("Count", { i: nodes }, (s, { i }) => s.within(top, s.get(count, i) + 1) && s.update(count, i, (n) => n + 1));
+      m.invariant("Small", (s) => nodes.every((i) => s.get(count, i) < 9));`,
+      `${STEPS} checks: [{ parameters: { steps: 3 } }], notTolerated: ["restart"],`,
+    );
+    expect(stdout).toMatch(/^Sizes {5}spec.ts, each with 2 node ids\n {2}steps +top +crash +states/);
+    expect(prose).toContain("Assumed but not checked: disks never lie");
+  });
+
   test("of Raft with three nodes has at most 20 lines of 80 columns, apart from its command", () => {
     const { code, lines } = plain(["specs/raft.ts", "--nodes", "3"], ROOT);
     expect(code).toBe(0);
@@ -95,5 +110,19 @@ describe("a failure", () => {
       m.receive("OnCopy", net, "Copy", (s, { v }) => s.update(got, (all) => all.push(v)));
       m.invariant("InOrder", (s) => s.get(got).every((v, at) => v === at));`);
     expect(prose).toContain("Cause Step 3 received the Copy of step 2 before that of step 1.");
+  });
+
+  test("does not say so of a message that was lost", () => {
+    const { code, prose } = reportOf(`
+      const nodes = m.orderedIds("node", 2);
+      const [from, to] = nodes;
+      const [sent, got] = [m.cell("sent", 0), m.cell("got", List<number>())];
+      const net = m.network<{ type: "Copy"; from: typeof from; to: typeof to; v: number }>("net", nodes, { kind: "fifo" });
+      m.faults(nodes, { disconnect: 1 });
+      m.action("Write", (s) => s.get(sent) < 2 && s.update(sent, (n) => n + 1).send(net, { type: "Copy", from, to, v: s.get(sent) }));
+      m.receive("OnCopy", net, "Copy", (s, { v }) => s.update(got, (all) => all.push(v)));
+      m.invariant("InOrder", (s) => s.get(got).every((v, at) => v === at));`);
+    expect(code).toBe(12);
+    expect(prose).not.toContain("before that of step");
   });
 });

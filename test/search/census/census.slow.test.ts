@@ -41,6 +41,6 @@ test("a stopped search names its largest variables and its busiest sender", () =
 });
 
 test("a search that ends, or stops early, has no such line", () => {
-  expect(report()).toMatch(/65,536 distinct, 0 queued; depth 16 Time/);
+  expect(report()).toMatch(/65,536 distinct, 0 queued; depth 16 Next/);
   expect(report("--max-depth", "3")).toMatch(/queued; depth 3 Time/);
 });

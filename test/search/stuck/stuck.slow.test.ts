@@ -35,9 +35,7 @@ const inOneLine = (text: string): string => text.replaceAll(/\s+/g, " ");
 test("the report shows the state that cannot recover, and the remedy for a protocol that runs forever", () => {
   const { code, stdout } = run("job.ts");
   expect(code).toBe(11);
-  expect(inOneLine(stdout)).toContain(
-    "Deadlock after 1 step: the protocol is stuck, and cannot reach a final state",
-  );
+  expect(inOneLine(stdout)).toContain("DEADLOCK: the protocol is stuck after 1 step");
   expect(inOneLine(stdout)).toContain(
     "If the protocol may rightly wait or run forever from here, declare such states",
   );

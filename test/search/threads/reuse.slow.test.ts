@@ -143,7 +143,8 @@ test("a syntax error is reported while an idle thread ends", () => {
 
 test("a thread takes another job after the spec has read a field of a record", () => {
   const model = `const server = m.cell("server", Record({ term: 0 }, "Server")());
-    m.action("Tick", (s) => s.get(server).term < 1 && s.update(server, (me) => me.set("term", 1)));`;
+    m.action("Tick", (s) => s.get(server).term < 1 && s.update(server, (me) => me.set("term", 1)));
+    m.invariant("Low", (s) => s.get(server).term < 2);`;
   const reading = scratch.write(
     "reading.ts",
     specText({ before: 'import { Record } from "immutable";', model }),

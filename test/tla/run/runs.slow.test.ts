@@ -21,9 +21,7 @@ Next == (Right \/ Down) /\ TLCSet(1, TLCGet(1) + 1)`,
   );
   const { code, stdout } = run(counted, "--workers", "2", "--report", "json=trace.json");
   expect(code).toBe(12);
-  expect(stdout).toMatch(
-    /sum += 3\n.*\nSearch +one worker, no cache and no audit, because TLCGet.*with 1 worker/s,
-  );
+  expect(stdout).toMatch(/sum += 3\n.*\nSearch +one worker, no cache and no audit, because TLCGet/s);
   expect(dscheck(["replay", "trace.json"], scratch.directory).code).toBe(0);
 });
 

@@ -161,8 +161,8 @@ test("a search without digests has a state for each history", () => {
   // No input; one of four; both at different nodes (two ways), or at one node in either order (four ways).
   expect(stdout).toContain(" 11 distinct");
   expect(stdout.replace(/\s+/g, " ")).toMatch(/HOLDS WITHIN BOUNDS.*gives no digests/);
-  // A library cannot be varied, so the report raises a budget.
-  expect(stdout).toMatch(/higher bounds:\n +npx dscheck \S+ --set ticks=2 --set pokes=1$/m);
+  // A library cannot be varied, so the report adds only a fault.
+  expect(stdout).toMatch(/that was off:\n +npx dscheck .* --faults \w+=1 --simulate$/m);
 });
 
 test("a last step that fails an assertion is repeated in a fresh process", async () => {
