@@ -51,7 +51,7 @@ function contains({ parameters }: SizeRow, other: SizeRow): boolean {
 export function sizeTableLines(run: RunInfo, rows: readonly SizeRow[], width: number): string[] {
   const linesWith = (columnsMax: number, room: number): string[] => {
     const { head, rows: cells } = sizeTable(rows, columnsMax);
-    const countWidth = Math.max(...cells.map((row) => row.at(-2)!.length));
+    const countWidth = Math.max(...[head, ...cells].map((row) => row.at(-2)!.length));
     const aligned = [head, ...cells].map((row) => row.with(-2, row.at(-2)!.padStart(countWidth)));
     return columns(aligned, "  ", room, Infinity);
   };

@@ -113,7 +113,8 @@ describe("a failure", () => {
   });
 
   test("does not say so of a message that was lost", () => {
-    const { code, prose } = reportOf(`
+    const { code, prose } = reportOf(
+      `
       const nodes = m.orderedIds("node", 2);
       const [from, to] = nodes;
       const [sent, got] = [m.cell("sent", 0), m.cell("got", List<number>())];
@@ -121,7 +122,10 @@ describe("a failure", () => {
       m.faults(nodes, { disconnect: 1 });
       m.action("Write", (s) => s.get(sent) < 2 && s.update(sent, (n) => n + 1).send(net, { type: "Copy", from, to, v: s.get(sent) }));
       m.receive("OnCopy", net, "Copy", (s, { v }) => s.update(got, (all) => all.push(v)));
-      m.invariant("InOrder", (s) => s.get(got).every((v, at) => v === at));`);
+      m.invariant("InOrder", (s) => s.get(got).every((v, at) => v === at));`,
+      "",
+      "--no-deadlock",
+    );
     expect(code).toBe(12);
     expect(prose).not.toContain("before that of step");
   });

@@ -16,8 +16,7 @@
       <failure message="Invariant BigIsNot4 is violated after 6 steps" type="invariant">Invariant BigIsNot4 is violated after 6 steps (specs/classic/die-hard.ts:53)
   the big jug never holds 4 gallons (false on purpose: the counterexample solves the puzzle)
 
-A shortest trace, without faults. Steps show only changes. * marks the steps that led to the values
-that were read.
+A shortest trace, without faults. * marks likely causes.
 
       0  initial state
          small  0
@@ -50,18 +49,14 @@ npx dscheck specs/classic/die-hard.ts</failure>
     <testcase name="deadlock" classname="dscheck.die-hard" time="0.000" file="specs/classic/die-hard.ts">
       <skipped message="undecided: the search ended at the first violation; use --continue to check the remaining properties"/>
     </testcase>
-    <system-out>Checked   1 property is undecided; --continue checks it
-States    73 generated, 14 distinct, 2 queued; depth 6
-Time      (of this run)
-Next      To check a repair, make it in a copy, and run:
-            npx dscheck diff specs/classic/die-hard.ts specs/classic/die-hard-repaired.ts --repeat w0.1.5.2.5.1.5
-          To see the trace as a diagram:
-            npx dscheck specs/classic/die-hard.ts --report html=trace.html
-Command   npx dscheck specs/classic/die-hard.ts
-Debug     npx dscheck replay specs/classic/die-hard.ts --inspect
-Read      Step 6, BigToSmall, set big to 4. BigIsNot4 read that value. Step 6 set big to 4 only
+    <system-out>Read      Step 6, BigToSmall, set big to 4. BigIsNot4 read that value. Step 6 set big to 4 only
           because step 5, FillBig, set big to 5. Step 4, BigToSmall, set small to 2 only because
           step 3, EmptySmall, set small to 0.
+States    73 generated, 14 distinct, 2 queued; depth 6
+Next      To check a repair, make it in a copy, and run:
+            npx dscheck diff specs/classic/die-hard.ts specs/classic/die-hard-repaired.ts --repeat w0.1.5.2.5.1.5
+Command   npx dscheck specs/classic/die-hard.ts
+Debug     npx dscheck replay specs/classic/die-hard.ts --inspect
 Verdict   VIOLATED: invariant BigIsNot4 after 6 steps.
 </system-out>
   </testsuite>

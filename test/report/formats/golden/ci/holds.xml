@@ -16,8 +16,8 @@ Bounds    nodes=2, asks=1
 Faults    loss=1
 States    7 generated, 5 distinct, 0 queued; depth 3
 Time      (of this run)
-Next      To look for bugs in random runs, where --vary tries higher bounds:
-            npx dscheck test/fixtures/ping.ts --nodes 2 --faults loss=1 --simulate --vary
+Next      To look for bugs in random runs with a fault that was off:
+            npx dscheck test/fixtures/ping.ts --nodes 2 --faults loss=1 --faults duplication=1 --simulate --vary
 Verdict   HOLDS WITHIN BOUNDS: every property holds within the listed bounds.
 </system-out>
   </testsuite>

@@ -13,7 +13,7 @@
       <failure message="Temporal property Served(p1) is violated: steps 2 to 4 can repeat forever" type="temporal">Temporal property Served(p1) is violated: steps 2 to 4 can repeat forever (test/fixtures/lock.ts:23)
   who wants the lock gets it
 
-A shortest path to a loop that violates the property, without faults. Steps show only changes.
+A shortest path to a loop that violates the property, without faults.
 
       0  initial state
          at[p1, p2, p3]  idle
@@ -43,16 +43,13 @@ To run this again:
 npx dscheck test/fixtures/lock.ts</failure>
     </testcase>
     <testcase name="deadlock" classname="dscheck.lock (enter=weak)" time="0.000" file="test/fixtures/lock.ts"/>
-    <system-out>States    19 generated, 7 distinct, 0 queued; depth 4
-Time      (of this run)
+    <system-out>Read      The premise of Served(p1) is true after step 1, but its goal never becomes true. Enter(p1)
+          is never taken. Weak fairness allows that, because it is disabled after step 3.
+States    19 generated, 7 distinct, 0 queued; depth 4
 Next      To check a repair, make it in a copy, and run:
             npx dscheck diff test/fixtures/lock.ts test/fixtures/lock-repaired.ts --repeat t0.0.1.4.7
-          To see the trace as a diagram:
-            npx dscheck test/fixtures/lock.ts --report html=trace.html
 Command   npx dscheck test/fixtures/lock.ts
 Debug     npx dscheck replay test/fixtures/lock.ts --inspect
-Read      The premise of Served(p1) is true after step 1, but its goal never becomes true. Enter(p1)
-          is never taken. Weak fairness allows that, because it is disabled after step 3.
 Verdict   VIOLATED: temporal property Served, because steps 2 to 4 can repeat forever.
 </system-out>
   </testsuite>

@@ -22,8 +22,7 @@
 The stack, with the innermost call first:
   throws.ts:10  if (s.get(on)) throw new Error("bad ]]&gt; \u0001 \u{1f600} \ud800 | &lt;b&gt; `x` &amp; é; en...
 
-A shortest trace, without faults. Steps show only changes. * marks the steps that led to the values
-that were read.
+A shortest trace, without faults. * marks likely causes.
 
       0  initial state
          on  false
@@ -37,16 +36,12 @@ Read      Step 1, Switch, set on to true. Break read that value.
 To run this again:
 npx dscheck throws.ts</error>
     </testcase>
-    <system-out>Checked   1 property is undecided; --continue checks it
+    <system-out>Read      Step 1, Switch, set on to true. Break read that value.
 States    3 generated, 2 distinct, 0 queued; depth 1
-Time      (of this run)
 Next      To check a repair, make it in a copy, and run:
             npx dscheck diff throws.ts throws-repaired.ts --repeat w0.0.1
-          To see the trace as a diagram:
-            npx dscheck throws.ts --report html=trace.html
 Command   npx dscheck throws.ts
 Debug     npx dscheck replay throws.ts --inspect
-Read      Step 1, Switch, set on to true. Break read that value.
 Verdict   FAILED: action Break threw after 1 step: bad ]]&gt; \u0001 😀 \ud800 | &lt;b&gt; `x` &amp; é; end.
           This error does not say whether the properties hold.
 </system-out>
