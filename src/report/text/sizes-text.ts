@@ -116,7 +116,7 @@ export function triedInWords({ rows }: SizeTable): string[] {
   const all = [...new Set(tried)];
   const textOf = (count: number): string => {
     const more = count < all.length ? `, and in ${plural(all.length - count, "more size")}` : "";
-    return `short searches found no bug with ${all.slice(0, count).join("; with ")}${more}`;
+    return `no bug in a short search with ${all.slice(0, count).join("; with ")}${more}`;
   };
   const texts = all.map((_, at) => textOf(at + 1));
   return texts.length === 0 ? [] : [texts.findLast(({ length }) => length <= LINE_LENGTH) ?? texts[0]];

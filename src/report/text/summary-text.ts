@@ -39,7 +39,7 @@ export function summaryLines(
   const isByChance =
     violations.length > 0 && (result.simulation ?? result.sampled) !== undefined && run.sizes === undefined;
   const hasCommand = (!isPass || expected?.met === false) && (hasCommands || isByChance);
-  const ofMain = sizes.length > 0 && judgement.isPass ? " (main size)" : "";
+  const ofMain = sizes.length > 0 && judgement.isPass ? " (main)" : "";
   const counts = countsInWords(result, compact).map((text, at) => (at === 0 ? text + ofMain : text));
   const causes = explained.flatMap((one) =>
     causeLines(one, run, { ...options, omitsWrites: compact && !options.quiet }),

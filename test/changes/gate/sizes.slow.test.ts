@@ -78,7 +78,7 @@ test("a check that names only a flag fails in another size, although a pass of o
   const { code, stdout } = repository.ci(["--workers", "1"], AS_FOR_USERS);
   expect(code).toBe(1);
   expect(stdout).toMatch(/violated \(\d states\): nodes=2, most=3 \(long\)/);
-  expect(stdout).toContain(`This result is for the spec's check "long" with nodes=2, most=3.`);
+  expect(stdout).toContain(`This result is for the size "long": nodes=2, most=3.`);
   expect(ci().checks).toMatchObject([
     { asExpected: false, cached: true, command: expect.stringMatching(/most=3 .*--one-model$/) },
   ]);

@@ -67,7 +67,7 @@ test("an entry with maxStates claims nothing, and the report names it", () => {
   expect([code, rows]).toEqual([0, ["nothing-found nodes=4, steps=3", "holds nodes=3"]]);
   expect(report.summary).toContainEqual({
     label: "Tried",
-    text: ["short searches found no bug with nodes=4 and steps=3"],
+    text: ["no bug in a short search with nodes=4 and steps=3"],
   });
   writeSpec({ fields: fields.replace("5", "50"), safe: "sum + busy < 7" });
   expect(rowsOf()).toMatchObject({ code: 12, rows: ["violated nodes=4, steps=3"] });

@@ -160,7 +160,7 @@ test("an endless larger size ends at the same count with any number of workers",
   expect(two.report.sizes).toEqual(one.report.sizes);
   expect(one.report.summary).toContainEqual({
     label: "Tried",
-    text: ["short searches found no bug with steps=3"],
+    text: ["no bug in a short search with steps=3"],
   });
 });
 

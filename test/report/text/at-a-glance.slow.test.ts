@@ -41,7 +41,7 @@ describe("a pass", () => {
     expect(lines[2]).toMatch(/^ {2}0 +4 {2}everything \(main\)$/);
     expect(lines[3]).toMatch(/^ {2}(1|any) +\d+ {2}safety; deadlocks unchecked$/);
     expect(prose).toContain("A, B, C, D and E hold; Counts holds where checked");
-    expect(prose).toContain("Tried short searches found no bug with steps=3");
+    expect(prose).toContain("Tried no bug in a short search with steps=3");
     expect(prose).not.toMatch(/--faults restart|Faults none/);
     expect(lines.at(-1)).toBe(
       "Verdict   HOLDS WITHIN BOUNDS: no violation in 2 sizes, 1 checked only in part.",
