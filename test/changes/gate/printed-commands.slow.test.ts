@@ -94,7 +94,7 @@ test("after a walk, the other commands test a repair, search exhaustively, and s
 }, () => {
   expect(printed("walk", "To run this again:")).toMatch(/--simulate .*--repeat w/);
   expect(run(printed("walk", "To test a repair:")).code).toBe(1);
-  expect(run(printed("walk", "The failure needs")).code).toBe(12);
+  expect(run(printed("walk", "To check a repair, search")).code).toBe(12);
   expect(run(printed("walk", "To keep this trace")).code).toBe(12);
   expect(dscheck(["replay", "small-Low.yaml"], scratch.directory).code).toBe(0);
 });

@@ -60,7 +60,7 @@ test("a property that no check covers fails the gate, unless the configuration a
   const [code, text] = run(PROPERTIES, "ci --format json");
   expect([code, JSON.parse(text)]).toMatchObject([
     1,
-    { verdict: "holds", uncovered: [{ spec: "spec.ts", properties: ["Answered"] }] },
+    { verdict: "in-doubt", uncovered: [{ spec: "spec.ts", properties: ["Answered"] }] },
   ]);
   for (const report of ["summary.md", "junit.xml", "results.sarif"])
     expect(readFileSync(join(scratch.directory, "dscheck-report", report), "utf8")).toContain(

@@ -41,7 +41,7 @@ test.each(Object.keys(WEAKER))("the edit %s hides a bug, and is weaker", { tags:
   const repository = afterEdit(WEAKER[name]);
   const { verdict, weaker } = reportOf(repository);
   // A history that nothing writes already fails its check.
-  expect(verdict).toBe(name === "record-lost" ? "holds-within" : "weaker");
+  expect(verdict).toBe(name === "record-lost" ? "in-doubt" : "weaker");
   for (const change of weaker.filter(({ mistake }) => mistake)) expectShown(repository, change);
 });
 
