@@ -123,7 +123,7 @@ function linksOf(violation: Violation, opening: readonly string[]): string[] {
     message === undefined &&
     countedAt === undefined &&
     !uncertain &&
-    writersOf(violation.reads).has(step);
+    violation.reads.some(({ writtenAt }) => writtenAt === step);
   const hasOperations = violation.trace.some(({ operations }) =>
     operations?.some(({ possible }) => possible),
   );
@@ -142,10 +142,10 @@ function linksOf(violation: Violation, opening: readonly string[]): string[] {
   return [...overtaking, ...sentencesOf(violation, chosen)];
 }
 
-/** Returns a sentence if a marked step has received a message while one of its type, from an earlier marked step, is in flight. */
-function overtakingSentences({ trace, causes = [] }: Violation): string[] {
+/** Returns a sentence if a writer of a value that the failure read has received a message while one of its type, from an earlier marked step, is in flight. */
+function overtakingSentences({ trace, reads, causes = [] }: Violation): string[] {
   for (const { step, by, message } of causes) {
-    if (message === undefined || by === null || !trace[by].relevant) continue;
+    if (message === undefined || by === null || !writersOf(reads).has(by)) continue;
     const isOnLink = (other: TraceMessage): boolean =>
       other.network === message.network &&
       other.from === message.from &&

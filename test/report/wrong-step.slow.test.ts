@@ -48,7 +48,7 @@ test("a lost write: its acknowledgement is marked, and the deliveries to the sta
   expect(stdout).toMatch(/^\* +13 {2}OnAck/m);
   for (const step of [9, 12])
     expect(stdout).toMatch(new RegExp(` ${step} {2}OnCopy\\(n2->n1\\)\n +received`));
-  expect(stdout).toMatch(/^ {2}acked .*\b13\b/m);
+  expect(stdout).toMatch(/^Cause +Step 13, OnAck\S+ .* acked/m);
 });
 
 test.each([

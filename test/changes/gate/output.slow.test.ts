@@ -61,7 +61,7 @@ describe("an action that is never enabled, and a vacuous property", () => {
     repository.write("queue.ts", OVERFLOWING);
     const { code, stdout } = repository.ci();
     expect(code).toBe(1);
-    expect(unwrapped(stdout).match(/raise a bound that the search reached \(requests=1\)/g)).toHaveLength(2);
+    expect(unwrapped(stdout).match(/raise a bound that the search reached \(arrivals=1\)/g)).toHaveLength(2);
     const summary = repository.read("dscheck-report/summary.md");
     expect(summary).toContain("## small: FAILED");
     expect(summary).not.toMatch(/\*\*HOLDS|: met/);

@@ -58,7 +58,7 @@ test.each([
   ],
   ["a constant map", "{ count: 0 }", 15, "VACUOUS: the map gives the same abstract state"],
   ["a misspelt variable", "{ cuont: 0 }", 150, "map.ts:2: the refinement map gives cuont"],
-  ["a map that throws", `{ count: ${COUNT} < 2 ? 0 : null.size }`, 76, "The failure is at map.ts:2."],
+  ["a map that throws", `{ count: ${COUNT} < 2 ? 0 : null.size }`, 76, "first: map.ts:2 export"],
   // With m.ignore on, the network would always be empty.
   [
     "a map of ignored messages",

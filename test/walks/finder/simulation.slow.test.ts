@@ -99,7 +99,7 @@ test("NOTHING FOUND names the faults that were off and the parameters that staye
   const { stdout, code } = dscheck([...words, "--workers", "1"]);
   expect(code).toBe(152);
   expect(stdout.replace(/\s+/g, " ")).toMatch(
-    /Next A bug may need a fault that was off \(restart, duplication\), a higher value of slots.*--set slots=2 .*--vary.* To look for longer: .*--max-states 3000 /,
+    /Next A bug may need a fault that was off \(restart, duplication\) or a higher value of slots.*--set slots=2 .*--vary.* To look for longer: .*--max-states 3000 /,
   );
 });
 
