@@ -41,7 +41,12 @@ function isEntry(row: SearchedRow): boolean {
 export function sizesOf(rows: readonly EndedRow[], deciding: SearchedRow, asked: CheckedOptions): SizeTable {
   const temporal = temporalIn(rows);
   const listed = rows.flatMap((row) => {
-    const whole = listedRow(row, asked, temporal);
+    // The report has the counts of the deciding row, so its row must agree with them.
+    const whole = listedRow(
+      row === deciding ? { ...deciding, listedStates: undefined } : row,
+      asked,
+      temporal,
+    );
     const steps = isSearched(row) ? listedSteps(row, row.run, completeSpendsOf(row), asked) : [];
     const last = row === deciding ? asReported(whole, deciding) : whole;
     return [...steps.map((step) => ({ ...step, limits: whole.limits! })), last];

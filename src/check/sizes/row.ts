@@ -39,7 +39,7 @@ export interface SearchedRow extends PlannedRow {
   /** The work of all its attempts. */
   readonly work: number;
   /** Set if the count of the result depends on the moment at which the search was ended. */
-  readonly listedStates?: number;
+  readonly listedStates?: number | undefined;
 }
 
 export interface SkippedRow

@@ -105,14 +105,14 @@ function rowInWords(row: SizeRow): string {
   return text === "" ? row.label : `${row.label} (${text})`;
 }
 
-/** Names the sizes that were searched without a verdict, by their differences from the reported one. */
+/** Names the sizes that were searched without a verdict, by their differences from the main one. */
 export function triedInWords({ rows }: SizeTable): string[] {
-  const reported = rows.find(({ isReported }) => isReported)!;
+  const main = rows.findLast(({ role }) => role === "main" || role === "reduced") ?? rows[0];
   const isDecided = (row: SizeRow): boolean =>
     rows.some((other) => (other.isReported || other.checks) && differences(row, other) === "");
   const tried = rows
     .filter((row) => ["nothing-found", "unfinished"].includes(row.outcome) && !isDecided(row))
-    .map((row) => differences(row, reported));
+    .map((row) => differences(row, main) || "the main size");
   const all = [...new Set(tried)];
   const textOf = (count: number): string => {
     const more = count < all.length ? `, and in ${plural(all.length - count, "more size")}` : "";
