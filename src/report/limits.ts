@@ -23,10 +23,16 @@ export function parameterOfLimit(
 /** The end of the name of a limit that is the size of a set of ids. */
 export const IDS = " ids";
 
-/** Returns the size of each set of ids, each bound, and each fault that is on. */
-export function limitsIn(run: RunInfo, { bounds }: SearchResult): Record<string, number | "any"> {
+/** Returns the size of each set of ids, each fault that is on, and each bound that one of `all` searches has reached. */
+export function limitsIn(
+  run: RunInfo,
+  result: SearchResult,
+  all: readonly SearchResult[],
+): Record<string, number | "any"> {
   const named = (name: string, limit: number | "any", otherwise = name) =>
     [parameterOfLimit(run, name, limit) ?? otherwise, limit] as const;
+  const reached = all.flatMap(({ bounds }) => bounds.flatMap(({ name, hit }) => (hit ? name : [])));
+  const bounds = result.bounds.filter(({ name, kind }) => kind === "fault" || reached.includes(name));
   return Object.fromEntries([
     ...run.declared.idSets.map(({ name, members }) => named(name, members.length, name + IDS)),
     ...bounds.flatMap(({ name, limit }) => (limit ? [named(name, limit)] : [])),

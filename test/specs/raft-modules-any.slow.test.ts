@@ -18,6 +18,8 @@ function check(file: string, set: CheckOptions["set"], maxStates = 20_000) {
     set: { nodes: 2, ...set, maxElections: "any" },
     only: "guarantees",
     reduce: true,
+    // Two servers leave some actions of a module idle.
+    strict: false,
     maxStates,
   });
 }

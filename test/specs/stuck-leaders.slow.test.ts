@@ -14,7 +14,10 @@ test.for([
   [ZK_2247, "writeError"],
   [ZK_4203, "acceptError"],
 ])("%s holds without its repair if %s is 0", { tags: "costly" }, async ([spec, fault]) => {
-  const { verdict } = await checkedWithoutShortcutTest(pathOf(spec), { set: { [fault]: 0, disconnect: 0 } });
+  const { verdict } = await checkedWithoutShortcutTest(pathOf(spec), {
+    set: { [fault]: 0, disconnect: 0 },
+    strict: false,
+  });
   expect(verdict).toBe("holds-within");
 });
 

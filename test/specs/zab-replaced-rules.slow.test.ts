@@ -141,6 +141,9 @@ test.each<CheckOptions>([{}, { set: { calm: true, requests: 0 } }])(
   async (options) => {
     const file = variantFile("all", "{ isQuorum: (count) => count >= 3, mayCommit: (count) => count >= 3 }");
     // Without requests, the unused mayCommit is a doubt.
-    expect(await checked(file, options)).toMatchObject({ verdict: "holds-within", violations: [] });
+    expect(await checked(file, { ...options, strict: false })).toMatchObject({
+      verdict: "holds-within",
+      violations: [],
+    });
   },
 );

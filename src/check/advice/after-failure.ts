@@ -43,7 +43,7 @@ export function checkOfRepair(check: AdvisedCheck): Advice[] {
   if (needed === undefined) return [];
   const parameters = { ...needed.parameters, ...restoredBudgets(check) };
   const command = commandFor(run.file, exhaustiveOptions(run, repeating, { ...needed, parameters }), false);
-  const reason = "To check a repair, search all states of the size that this trace uses:";
+  const reason = "To check a repair, search all states of a size that has this trace:";
   return [{ topic: "repair", reason, commands: [command] }];
 }
 

@@ -6,7 +6,7 @@ import { ACCEPTED, type Doubt, idOfDoubt } from "../../report/doubts.ts";
 import type { SizeRow, SizeTable } from "../../report/sizes.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { doubtsOfRow, hasGoalThatNoRowReaches, isSettled } from "./evidence.ts";
-import { completeSpendsOf, labelOf, listedRow, listedSteps, temporalIn } from "./listed-row.ts";
+import { completeSpendsOf, labelOf, listedRow, listedSteps } from "./listed-row.ts";
 import { doubtsOfOmitted } from "./omitted.ts";
 import { type EndedRow, hasFinding, holds, isRequired, isSearched, type SearchedRow } from "./row.ts";
 
@@ -39,14 +39,9 @@ function isEntry(row: SearchedRow): boolean {
 }
 
 export function sizesOf(rows: readonly EndedRow[], deciding: SearchedRow, asked: CheckedOptions): SizeTable {
-  const temporal = temporalIn(rows);
   const listed = rows.flatMap((row) => {
     // The report has the counts of the deciding row, so its row must agree with them.
-    const whole = listedRow(
-      row === deciding ? { ...deciding, listedStates: undefined } : row,
-      asked,
-      temporal,
-    );
+    const whole = listedRow(row === deciding ? { ...deciding, listedStates: undefined } : row, asked, rows);
     const steps = isSearched(row) ? listedSteps(row, row.run, completeSpendsOf(row), asked) : [];
     const last = row === deciding ? asReported(whole, deciding) : whole;
     return [...steps.map((step) => ({ ...step, limits: whole.limits! })), last];

@@ -18,8 +18,8 @@ const NAMES_MAX = 2;
 /** `--only safety` checks deadlocks too. */
 const WITHOUT_DEADLOCKS = "safety; deadlocks unchecked";
 
-/** `temporal` has the temporal properties of all rows. Another size may declare more of them. */
-export function listedRow(row: EndedRow, asked: CheckedOptions, temporal = temporalIn([row])): SizeRow {
+/** Another of the `rows` may declare more temporal properties, or reach further bounds. */
+export function listedRow(row: EndedRow, asked: CheckedOptions, rows: readonly EndedRow[] = [row]): SizeRow {
   const { role, name } = row;
   const about = { role, ...(name !== undefined && { name }), label: labelOf(row, asked) };
   if (!isSearched(row))
@@ -32,12 +32,13 @@ export function listedRow(row: EndedRow, asked: CheckedOptions, temporal = tempo
     };
   const { run, result } = row;
   const { properties, deadlocks } = conclusionOf(run, result).notChecked;
+  const results = rows.filter(isSearched).map((one) => one.result);
   const outcome = outcomeOf(row);
-  const scope = outcome === "holds" ? scopeOf(row, temporal) : null;
+  const scope = outcome === "holds" ? scopeOf(row, temporalIn(rows)) : null;
   return {
     ...about,
     parameters: run.parameters,
-    limits: limitsIn(run, result),
+    limits: limitsIn(run, result, results),
     outcome,
     size: sizeOf(row),
     notChecked: { properties, deadlocks },
@@ -112,7 +113,7 @@ function sizeOf({ result, steps, listedStates }: SearchedRow): NonNullable<SizeR
   return { count: simulation.steps + (simulation.finder?.steps ?? 0), unit: "step" };
 }
 
-export function temporalIn(rows: readonly EndedRow[]): string[] {
+function temporalIn(rows: readonly EndedRow[]): string[] {
   const declared = rows.filter(isSearched).flatMap(({ run }) => run.declared.properties);
   return [...new Set(declared.filter(({ kind }) => isTemporal(kind)).map(({ name }) => name))];
 }

@@ -249,7 +249,11 @@ export function stepLines(
   if (before === null || step.alias !== undefined)
     return [...lines, ...stateLines(step.alias ?? step.state, run, width)];
   const { messages, changes } = effectRows(step, before, run.networks, options.compact);
-  lines.push(...valueRows(messages, INDENT, width), ...valueRows(changes, INDENT, width));
+  const events = (step.recorded ?? []).map(({ history, event }) => [
+    "recorded",
+    `${format(event)} in ${history}`,
+  ]);
+  lines.push(...valueRows(messages, INDENT, width), ...valueRows([...events, ...changes], INDENT, width));
   if (messages.length === 0 && changes.length === 0) lines.push(`${INDENT}(changes nothing)`);
   if (options.fullStates)
     lines.push(`${INDENT}the whole state:`, ...stateLines(step.state, run, width, `${INDENT}  `));
@@ -277,10 +281,7 @@ export function effectRows(
       ];
     }),
   );
-  const operations = [
-    ...(step.operations ?? []).map((event) => ["operation", eventText(event)]),
-    ...(step.recorded ?? []).map(({ history, event }) => ["recorded", `${format(event)} in ${history}`]),
-  ];
+  const operations = (step.operations ?? []).map((event) => ["operation", eventText(event)]);
   const shown = compact ? foldedChanges(changes) : changes;
   return { messages, changes: [...operations, ...shown.map((change) => [change.path, changeText(change)])] };
 }

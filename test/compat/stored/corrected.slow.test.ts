@@ -78,7 +78,7 @@ test("a search with a false violation of Availability restarts and holds, and th
   const manifest = join(scratch.directory, "won-pre-vote/checkpoint.json");
   const before = readFileSync(manifest, "utf8");
   const { stdout, stderr } = resumedInProject("won-pre-vote");
-  expect(JSON.parse(stdout)).toMatchObject({ verdict: "holds-within", violations: [], states: { distinct: 192 } });
+  expect(JSON.parse(stdout)).toMatchObject({ verdict: "in-doubt", violations: [], states: { distinct: 192 } });
   expect(stderr).toContain("won and refused pre-votes\ndscheck: the search restarts");
   expect(readFileSync(manifest, "utf8")).toBe(before);
 });

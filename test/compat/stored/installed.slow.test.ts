@@ -66,7 +66,9 @@ describe.each(RELEASES)("%s", { tags: "costly" }, (release) => {
       const recorded = JSON.parse(readFileSync(join(stored, `${name}.json`), "utf8"));
       // The final states of the removed Zab omit a rival that waits for a timeout, which a bound has hidden.
       const corrected = name === "plain-zab" && { verdict: "deadlock" };
-      expect(JSON.parse(stdout)).toMatchObject({ ...recorded, ...corrected });
+      // In this small size, an action of Raft never runs.
+      const doubted = name === "raft-standard" && { verdict: "in-doubt" };
+      expect(JSON.parse(stdout)).toMatchObject({ ...recorded, ...corrected, ...doubted });
     });
   });
 });

@@ -148,7 +148,7 @@ describe("a write that is reported just before a crash in the same step", { tags
   test("raises no alarm if it is on the disk", async () => {
     const report = await reportOf({ bug: "writes-after-report", set: "nodes=1 crashAfter=1 writes=2" });
     // A single node receives no message, which is a doubt.
-    expect(report).toMatchObject({ verdict: "holds-within", violations: [] });
+    expect(report).toMatchObject({ verdict: "in-doubt", violations: [] });
   });
 });
 
@@ -186,7 +186,7 @@ describe("the command", () => {
   });
 
   test("calls no property vacuous if the driver shows everything", { tags: "costly" }, () => {
-    expect(command("none", "", "--no-audit").text).toMatch(/^(?!.*vacuous).*13 more properties hold/);
+    expect(command("none", "", "--no-audit").text).toMatch(/^(?!.*vacuous).*14 more properties hold/);
   });
 
   test("saves a walk as a scenario that says which message of a link arrives", {
@@ -253,9 +253,12 @@ describe("the command", () => {
     expect(text).not.toContain("Progress is violated");
   });
 
-  test("prints spent budgets with which a search finds the violation", { tags: "costly" }, () => {
-    const { text } = command("keeps-next", "", ...SIMULATE, "--seed", "1");
-    const spent = /This trace uses (.*?)[;.]/.exec(text)![1].replaceAll(",", "");
+  test("reports spent budgets with which a search finds the violation", { tags: "costly" }, () => {
+    const { text } = command("keeps-next", "", ...SIMULATE, "--seed", "1", "--format", "json");
+    const { parameters } = JSON.parse(text).simulation.exhaustive;
+    const spent = Object.entries(parameters)
+      .map((entry) => entry.join("="))
+      .join(" ");
     expect(spent).toContain("timers=0");
     expect(command("keeps-next", spent).text).toContain("VIOLATED: invariant NextAboveMatch");
   });

@@ -3,6 +3,7 @@
 import { createRequire } from "node:module";
 import { afterAll, expect, test } from "vitest";
 import type { SearchOnce } from "../../../src/check/attempts/run-attempts.ts";
+import { concluded } from "../../../src/check/doubts/conclude.ts";
 import type { CheckRequest } from "../../../src/check/prepare/prepare.ts";
 import { judged } from "../../../src/report/conclusion.ts";
 import { kindOf } from "../../../src/search/methods/search-kind.ts";
@@ -62,7 +63,8 @@ async function attemptsOf({ name, text, cfg, options }: Case): Promise<string> {
   if (cfg !== undefined) scratch.write("spec.cfg", cfg);
   const file = scratch.write(cfg === undefined ? "spec.ts" : "spec.tla", text);
   const checked = checkOptions({ workers: 1, deadlock: false, ...options }, "program");
-  const { result, report } = await checkHere(file, { ...checked, maySelectReduce: true }, {}, search);
+  const finished = await checkHere(file, { ...checked, maySelectReduce: true }, {}, search);
+  const { result, report } = concluded(finished, { isStrict: false, allowed: [] });
   // The report lists the same searches.
   expect(report.attempts).toHaveLength(lines.filter((line) => /^\w/.test(line)).length);
   const history = report.attempts.map(

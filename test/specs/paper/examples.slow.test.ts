@@ -40,7 +40,10 @@ test.for([[], ["--reduce"]])(
     tags: "costly",
   },
   (method) => {
-    const file = scratch.write("counter.ts", paperRaft(...PAPER_MISTAKES["paper-raft"].duplicates.edits));
+    const file = scratch.write(
+      "counter.ts",
+      paperRaft(...PAPER_MISTAKES["paper-raft"]["exhaustive, five voters"].edits),
+    );
     const scenario = join(scratch.directory, `counter${method.length}.yaml`);
     const size = "--nodes 5 --set maxTerm=1 --set requests=0 --faults duplication=1".split(" ");
     const { code, stdout } = dscheck([file, ...size, ...method, "--report", `scenario=${scenario}`]);

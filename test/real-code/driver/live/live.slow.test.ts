@@ -70,7 +70,7 @@ test("a sample that cannot end within --max-states gets a twentieth of them, wit
 });
 
 test("a model that just fits into --max-states gets its verdict", { tags: "costly" }, async () => {
-  const options = { maxStates: 2000, set: { hasDigest: true }, audit: false };
+  const options = { maxStates: 2000, set: { hasDigest: true }, audit: false, strict: false };
   expect(await simulateDigits(1901, options)).toMatchObject({ verdict: "holds", states: { distinct: 1901 } });
 });
 

@@ -11,7 +11,7 @@ afterAll(() => scratch.remove());
 const TOY = "examples/drivers/toy";
 
 function checkWith(driver: string): Promise<CheckReport> {
-  return checked("specs/raft-library.ts", { nodes: 2, set: { driver } });
+  return checked("specs/raft-library.ts", { nodes: 2, set: { driver }, strict: false });
 }
 
 test("a module has the same states as a program for the same library", { tags: "costly" }, async () => {

@@ -15,13 +15,13 @@ function check(spec: string, words: string, more: readonly string[] = []) {
   return { code, text: (stdout + stderr).replaceAll(/\s+/g, " ") };
 }
 
-test("the verdict names what is unlimited, and its assumption", { tags: "costly" }, () => {
+test("the report names what is unlimited, and its assumption", { tags: "costly" }, () => {
   const { code, text } = check(
     "raft.ts",
     "--nodes 2 --set maxElections=any --set requests=1 --faults restart=any --only guarantees --reduce",
   );
   expect(code).toBe(EXIT.ok);
-  expect(text).toContain("This covers any number of elections and restarts.");
+  expect(text).toMatch(/restart=any maxElections states checked any \d+ sets/);
   expect(text).toContain("Assumed but not checked: the spec treats large round numbers like the first 6");
 });
 
