@@ -240,7 +240,7 @@ export interface CheckReport extends DoubtFields, TlaFiles {
   readonly unmatchedKnown?: readonly string[];
   /** The outcome that `--expect` names, and whether it was met; null without that option. */
   readonly expected: Expected | null;
-  /** The duration of the whole run, with the trials for its advice, and that of its search alone. */
+  /** The duration of the whole run, and that of its search alone. */
   readonly time: { readonly wallSeconds: number; readonly searchSeconds?: number };
   /** The memory of the run. If states are on disk, `diskBytes` is set, and `bytesPerState` measures disk space. */
   readonly memory: SearchResult["memory"];
