@@ -51,7 +51,9 @@ describe("the climb", () => {
       ).map((one) => one.scope);
     expect(scopesAt(2)).toEqual([]);
     expect(scopesAt(4)).toEqual(
-      [3, 4].map((count) => `up to ${count} requests, reads and constant in all; safety; deadlocks unchecked`),
+      [3, 4].map(
+        (count) => `up to ${count} requests, reads and constant in all; safety; deadlocks unchecked`,
+      ),
     );
     expect(scopesAt(7)).toHaveLength(4);
   });
