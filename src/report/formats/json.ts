@@ -5,7 +5,6 @@
  * Users read the doc comments of these types in docs/schemas. `npm run test:schemas -- -u` writes those files.
  */
 
-import { EXIT } from "../../base/errors.ts";
 import { FORMATS } from "../../base/formats.ts";
 import type { Suspicion } from "../../engine/objections/objection.ts";
 import { type FairProcess, meaningOf, type Place, type Violation } from "../../engine/step/trace.ts";
@@ -283,7 +282,7 @@ export function checkReport(
     },
     actions: run.declared.actions.map(({ name, location }) => ({ name, location })),
     workers: result.workers,
-    verdict: reportedVerdict({ run, result }, ending.exitCode === EXIT.ok),
+    verdict: reportedVerdict({ run, result }, ending.exitCode === 0),
     conclusion: { kind, bounds, faults, notChecked, assumed, allSizes: allSizesOf(run, result) },
     summary: summaryOf({ run, result, expected: ending.expected }),
     advice: reportedAdvice(run.advice),
@@ -377,7 +376,7 @@ export function withEnding(
 ): CheckReport {
   return {
     ...report,
-    verdict: reportedVerdict({ run, result }, ending.exitCode === EXIT.ok),
+    verdict: reportedVerdict({ run, result }, ending.exitCode === 0),
     conclusion: { ...report.conclusion, kind: conclusionOf(run, result).kind },
     summary: summaryOf({ run, result, expected: ending.expected }),
     ...run.doubts,
