@@ -14,11 +14,16 @@ export function parameterOfLimit(
   name: string,
   limit: number | "any",
 ): string | undefined {
-  const stem = (text: string): string => text.toLowerCase().replaceAll(/^max|e?s$|e$/g, "");
-  return [name, ...Object.keys(parameters)].find(
-    (one) => parameters[one] === limit && stem(one) === stem(name),
-  );
+  return [name, ...Object.keys(parameters)].find((one) => parameters[one] === limit && areAlike(one, name));
 }
+
+export function areAlike(parameter: string, limit: string): boolean {
+  const stem = (text: string): string => text.toLowerCase().replaceAll(/^max|e?s$|e$/g, "");
+  return stem(parameter) === stem(limit.replace(IDS, ""));
+}
+
+/** The end of the name of a limit that has the name of a parameter, but another value. */
+export const LIMIT = " limit";
 
 /** The end of the name of a limit that is the size of a set of ids. */
 export const IDS = " ids";
@@ -29,13 +34,17 @@ export function limitsIn(
   result: SearchResult,
   all: readonly SearchResult[],
 ): Record<string, number | "any"> {
-  const named = (name: string, limit: number | "any", otherwise = name) =>
-    [parameterOfLimit(run, name, limit) ?? otherwise, limit] as const;
+  const named = (name: string, limit: number) => {
+    const given = run.parameters[name];
+    return [typeof given === "number" && given !== limit ? name + LIMIT : name, limit] as const;
+  };
   const reached = all.flatMap(({ bounds }) => bounds.flatMap(({ name, hit }) => (hit ? name : [])));
-  const bounds = result.bounds.filter(({ name, kind }) => kind === "fault" || reached.includes(name));
+  const bounds = result.bounds.filter(({ name, kind, limit }) =>
+    kind === "fault" ? limit !== 0 || Number(run.parameters[name]) > 0 : reached.includes(name),
+  );
   return Object.fromEntries([
-    ...run.declared.idSets.map(({ name, members }) => named(name, members.length, name + IDS)),
-    ...bounds.flatMap(({ name, limit }) => (limit ? [named(name, limit)] : [])),
-    ...(run.unlimitedFaults ?? []).map((name) => named(name, "any")),
+    ...run.declared.idSets.map(({ name, members }) => [name + IDS, members.length]),
+    ...bounds.flatMap(({ name, limit }) => (limit === null ? [] : [named(name, limit)])),
+    ...(run.unlimitedFaults ?? []).map((name) => [name, "any"]),
   ]);
 }

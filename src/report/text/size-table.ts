@@ -1,6 +1,7 @@
 /** The cells of the table of sizes, for the terminal and the pages. */
 
 import { grouped, plural } from "../../base/text/layout.ts";
+import { areAlike, LIMIT } from "../limits.ts";
 import type { SizeRow } from "../sizes.ts";
 
 export interface SizeCells {
@@ -22,11 +23,13 @@ export function sizeTable(rows: readonly SizeRow[], columnsMax = Infinity): Size
   const shared = differing.filter((name) => byChanges.indexOf(name) >= columnsMax);
   const own = differing.filter((name) => !shared.includes(name));
   const sharedCell = (row: SizeRow): string =>
-    shared.flatMap((name) => (isUnusual(row, name, rows) ? `${name}=${valueIn(row, name)}` : [])).join(" ");
+    shared
+      .flatMap((name) => (isUnusual(row, name, rows) ? `${name}=${cellOf(row, name, rows)}` : []))
+      .join(" ");
   return {
     head: [...own, ...(shared.length === 0 ? [] : ["also with"]), "states", "checked"],
     rows: rows.map((row) => [
-      ...own.map((name) => valueIn(row, name)),
+      ...own.map((name) => cellOf(row, name, rows)),
       ...(shared.length === 0 ? [] : [sharedCell(row)]),
       countInWords(row),
       checkedInRow(row) + (row.role === "main" || row.role === "reduced" ? " (main)" : ""),
@@ -36,22 +39,40 @@ export function sizeTable(rows: readonly SizeRow[], columnsMax = Infinity): Size
 
 /** Returns the parameters and limits that differ. A bound that always has the value of such a parameter adds nothing. */
 export function differingParameters(rows: readonly SizeRow[]): string[] {
-  const valuesOf = (name: string): string[] =>
-    rows.map((row) => valueIn(row, name)).filter((value) => value !== "");
+  const valuesOf = (name: string): string[] => rows.flatMap((row) => cellOf(row, name, rows) || []);
   const differing = (names: readonly string[]): string[] =>
     [...new Set(names)].filter((name) => new Set(valuesOf(name)).size > 1);
   const parameters = differing(rows.flatMap((row) => Object.keys(row.parameters)));
-  const isNew = (name: string): boolean =>
-    rows.some(({ checks }) => checks?.faults.includes(name) && !parameters.includes(name)) ||
-    !parameters.some((other) =>
-      rows.every((row) => !row.limits || valueIn(row, name) === valueIn(row, other)),
-    );
-  return [...parameters, ...differing(rows.flatMap(({ limits = {} }) => Object.keys(limits))).filter(isNew)];
+  const isFault = (name: string): boolean => rows.some(({ checks }) => checks?.faults.includes(name));
+  const follows = (name: string, parameter: string): boolean =>
+    (areAlike(parameter, name) || !isFault(name)) &&
+    rows.every((row) => {
+      const [limit, value] = [valueIn(row, name), valueIn(row, parameter)];
+      return limit === value || limit === "" || (limit === NONE && (value === "0" || value === "any"));
+    });
+  const limits = differing(limitNames(rows)).filter((name) => !parameters.some((one) => follows(name, one)));
+  return [...new Set([...parameters, ...limits])];
 }
+
+export function limitNames(rows: readonly SizeRow[]): string[] {
+  return [...new Set(rows.flatMap(({ limits = {} }) => Object.keys(limits)))];
+}
+
+/** The value of a bound, a set of ids or a fault that a row does not have. */
+const NONE = "none";
 
 /** A standard fault is a parameter only where the row sets it. A skipped row has only the values that it changes. */
 export function valueIn({ parameters, outcome, limits }: SizeRow, name: string): string {
-  return String(parameters[name] ?? limits?.[name] ?? (outcome === "skipped" ? "" : 0));
+  const value = parameters[name] ?? limits?.[name] ?? parameters[name.replace(LIMIT, "")];
+  return String(value ?? (outcome === "skipped" ? "" : NONE));
+}
+
+/** A parameter that a row lacks is a standard fault that is off. */
+function cellOf(row: SizeRow, name: string, rows: readonly SizeRow[]): string {
+  const value = valueIn(row, name);
+  return value === NONE && !(name in row.parameters) && rows.some(({ parameters }) => name in parameters)
+    ? "0"
+    : value;
 }
 
 /** Whether a value differs from that of the main size. */

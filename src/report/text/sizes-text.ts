@@ -2,11 +2,11 @@
 import { columns, listed, plural } from "../../base/text/layout.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { bySize, completeRows, coverageOf } from "../coverage.ts";
-import { IDS } from "../limits.ts";
+import { areAlike, IDS } from "../limits.ts";
 import type { RunInfo } from "../run-info.ts";
 import type { SizeRow, SizeTable } from "../sizes.ts";
 import { labelled } from "./labels.ts";
-import { differingParameters, sizeTable, valueIn } from "./size-table.ts";
+import { differingParameters, limitNames, sizeTable, valueIn } from "./size-table.ts";
 
 /** The room beside a label. `--verbose` lists the sizes that do not fit. */
 const LINE_LENGTH = 70;
@@ -74,9 +74,11 @@ export function commonInWords({ parameters, atDefault = [] }: RunInfo, rows: rea
     ([name, value]) =>
       !differing.includes(name) && (!atDefault.includes(name) || (typeof value === "number" && value > 0)),
   );
-  const limits = Object.entries(rows[0].limits ?? {}).filter(([name, limit]) =>
-    rows.every((row) => row.limits?.[name] === limit),
-  );
+  const limits = limitNames(rows)
+    .map((name) => [name, valueIn(rows[0], name)] as const)
+    .filter(([name, limit]) => rows.every((row) => valueIn(row, name) === limit))
+    .filter(([name, limit]) => !values.some(([one, value]) => areAlike(one, name) && String(value) === limit))
+    .filter(([name, limit]) => String(parameters[name]) !== limit || limit !== "0");
   return [
     ...new Set(
       [...values, ...limits].map(([name, value]) =>

@@ -68,6 +68,19 @@ describe("a pass", () => {
     expect(prose).toContain("Assumed but not checked: disks never lie");
   });
 
+  test("shows a limit that is lower than the parameter of its name, and one that a row lacks", () => {
+    const { stdout } = reportOf(
+      `const [count, other] = [m.cell("count", 0), m.cell("other", 0)];
+      const top = m.bound("steps", Math.min(p.steps, 2));
+      const height = p.steps > 2 ? null : m.bound("height", 1);
+      m.action("Count", (s) => s.within(top, s.get(count) + 1) && s.update(count, (n) => n + 1));
+      m.action("Other", (s) => (height ? s.within(height, s.get(other) + 1) : s.get(other) < 4) && s.update(other, (n) => n + 1));
+      m.invariant("Small", (s) => s.get(count) < 3);`,
+      `${STEPS} checks: [{ parameters: { steps: 3 } }],`,
+    );
+    expect(stdout).toMatch(/each with steps limit=2\n {2}steps +height .*\n {2}3 +none /);
+  });
+
   test("of Raft with three nodes has at most 20 lines of 80 columns, apart from its command", () => {
     const { code, lines } = plain(["specs/raft.ts", "--nodes", "3"], ROOT);
     expect(code).toBe(0);
