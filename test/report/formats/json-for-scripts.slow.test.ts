@@ -67,7 +67,14 @@ test("an undecided property has the steps to its bound", () => {
   const { conclusion, stopped } = reportOf(spec("undecided", ...COUNTER, ...lines), "--set", "limit=2");
   expect(conclusion.kind).toBe("undecided");
   expect(conclusion.allSizes?.properties.inNone).toEqual(["Three"]);
-  expect(stopped?.undecided).toEqual([{ property: "Three", bounds: ["steps"], steps: ["Count", "Count"] }]);
+  expect(stopped?.undecided).toEqual([
+    {
+      property: "Three",
+      bounds: ["steps"],
+      steps: ["Count", "Count"],
+      state: expect.objectContaining({ x: 2 }),
+    },
+  ]);
 });
 
 test("a parameter needs no meaning", () => {
