@@ -71,7 +71,10 @@ test("check() and the configuration take skipIdle", async () => {
     export default defineConfig({ checks: [{ spec: "pings.ts", skipIdle: true }] });`,
   );
   const { code, stdout } = dscheck(["ci"], scratch.directory);
-  expect([code, inOneLine(stdout)]).toEqual([0, expect.stringMatching(`14 states.*${UNCHECKED}`)]);
+  expect([code, inOneLine(stdout)]).toEqual([
+    0,
+    expect.stringMatching("14 states.*Deadlocks were NOT CHECKED"),
+  ]);
 });
 
 test("TLA+, Spark and the options that need all steps are refused", () => {
