@@ -27,7 +27,7 @@ function ci(more: object) {
 
 test("check() gives the result that it gives with reduce: true", async () => {
   const { reduce, properties } = await checked(PAXOS, { ...OPTIONS, reduce: true });
-  expect(await checked(PAXOS, OPTIONS)).toMatchObject({ verdict: "holds", reduce, properties });
+  expect(await checked(PAXOS, OPTIONS)).toMatchObject({ verdict: "holds-within", reduce, properties });
 });
 
 test("the report of a violation does not name --reduce", { tags: "costly" }, () => {

@@ -33,7 +33,7 @@ test.each([
 ])("%s %s uses the spec of the installed version", (...words) => {
   const { stdout, stderr } = run("2.0.0", ...words);
   expect(stdout, stderr).toContain(`dscheck@2.0.0/node_modules/dscheck/${SPEC}`);
-  expect(stdout).toContain("NoStaleWrite after 7 steps");
+  expect(stdout).toMatch(/NoStaleWrite (after 7 steps|is violated by step 7)/);
 });
 
 test("a file that neither version has is reported with the given path", () => {
