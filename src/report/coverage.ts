@@ -1,4 +1,4 @@
-/** What the rows of a check have covered together. Only a complete search counts, and each only for its own size. */
+/** Joins the coverage of the rows of a check. Only a complete search counts, and each only for its own size. */
 
 import type { SearchResult } from "../search/result.ts";
 import { conclusionOf } from "./conclusion.ts";

@@ -2,7 +2,7 @@
 import type { AppliedFault } from "../search/result.ts";
 import type { Doubt } from "./doubts.ts";
 
-/** What a complete search has shown. */
+/** The results of one complete search. */
 export interface RowChecks {
   /** The properties that hold, and the goals that are reached. */
   readonly holding: readonly string[];
@@ -11,7 +11,7 @@ export interface RowChecks {
   readonly deadlocks: boolean;
   /** The faults that were on. Without a budget, they have the names of their actions. */
   readonly faults: readonly string[];
-  /** What those faults do and do not affect. */
+  /** The nodes, networks and variables that each of those faults affects. */
   readonly faultScopes: readonly AppliedFault[];
   /** Whether a state at a bound may be a deadlock all the same. */
   readonly mayHideDeadlock: boolean;
@@ -66,7 +66,7 @@ export interface SizeRow {
   readonly notChecked?: { readonly properties: readonly string[]; readonly deadlocks: boolean };
   /** Set if the whole size holds. */
   readonly checks?: RowChecks;
-  /** What a row that holds has checked, such as "safety only"; absent if that is everything. */
+  /** The checks of a row that holds, such as "safety only"; absent if it has all checks. */
   readonly scope?: string;
   /** The command that searches only this size. Absent for a skipped row. */
   readonly command?: string;

@@ -103,7 +103,7 @@ export interface AllSizes extends RowsCoverage {
 
 export interface CheckConclusion extends ReportedConclusion {
   /**
-   * What the sizes have covered together. The other fields describe only the reported size. Null if the check has found a
+   * The joint coverage of all sizes. The other fields describe only the reported size. Null if the check has found a
    * violation or an error, because the sizes that hold then do not make its result.
    */
   readonly allSizes: AllSizes | null;
