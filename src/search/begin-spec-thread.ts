@@ -34,10 +34,15 @@ export function beginSpecThread(calls: SharedArrayBuffer, thread: number): void 
   watchIdentityHashes();
 }
 
-const wordsByKind = specScope.collection(new Map<FunctionKind, Map<string, string>>());
+const knownFunctions = specScope.collection(
+  new Map<string, { readonly kind: FunctionKind; readonly words: string }>(),
+);
 
 /** Caches `inWords`, because a new string would be hashed again on each call. */
 function knownWords(kind: FunctionKind, name: string): string {
-  const known = wordsByKind.getOrInsertComputed(kind, () => new Map());
-  return known.getOrInsertComputed(name, () => inWords(kind, name));
+  const known = knownFunctions.get(name);
+  if (known?.kind === kind) return known.words;
+  const words = inWords(kind, name);
+  knownFunctions.set(name, { kind, words });
+  return words;
 }

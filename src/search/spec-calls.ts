@@ -20,8 +20,16 @@ export function callMemory(threads: number): SharedArrayBuffer {
   return new SharedArrayBuffer(threads * SLOT_BYTES);
 }
 
+interface Slot {
+  readonly words: Int32Array;
+  readonly name: Uint8Array;
+  /** The text that `name` holds, and its length in bytes. */
+  text: string;
+  length: number;
+}
+
 /** This thread's slot; null if the thread does not publish its calls. */
-const slot = specScope.variable<{ readonly words: Int32Array; readonly name: Uint8Array } | null>(null);
+const slot = specScope.variable<Slot | null>(null);
 const encodedNames = specScope.collection(new Map<string, Uint8Array>());
 
 /** Makes this thread publish its calls in slot `thread` from now on. */
@@ -29,15 +37,25 @@ export function publishCalls(memory: SharedArrayBuffer, thread: number): void {
   slot.value = {
     words: new Int32Array(memory, thread * SLOT_BYTES, SLOT_WORDS),
     name: new Uint8Array(memory, thread * SLOT_BYTES + NAME_BYTE, SLOT_BYTES - NAME_BYTE),
+    text: "",
+    length: 0,
   };
+}
+
+function encodeName(name: string): Uint8Array {
+  return new TextEncoder().encode(name).subarray(0, SLOT_BYTES - NAME_BYTE);
 }
 
 export function callBegins(name: string): void {
   if (slot.value === null) return;
-  const encode = (): Uint8Array => new TextEncoder().encode(name).subarray(0, SLOT_BYTES - NAME_BYTE);
-  const encoded = encodedNames.getOrInsertComputed(name, encode);
-  slot.value.name.set(encoded);
-  slot.value.words[LENGTH] = encoded.length;
+  // The audit calls one function many times in a row.
+  if (name !== slot.value.text) {
+    const encoded = encodedNames.getOrInsertComputed(name, encodeName);
+    slot.value.name.set(encoded);
+    slot.value.text = name;
+    slot.value.length = encoded.length;
+  }
+  slot.value.words[LENGTH] = slot.value.length;
   slot.value.words[WAITS] = 0;
   // Pairs with the load in `CallReader.look`, which reads the name when the count has changed.
   Atomics.add(slot.value.words, COUNT, 1);

@@ -48,7 +48,8 @@ export function callsSoFar(): number {
 
 /** Calls `body`. `isFreeOfOrder` is true if it called spec functions and none of them iterated over a Set or Map. */
 export function watchingOrder<T>(body: () => T): { readonly made: T; readonly isFreeOfOrder: boolean } {
-  const [calls, traversingCalls] = [callCount.value, traversingCallCount.value];
+  const calls = callCount.value;
+  const traversingCalls = traversingCallCount.value;
   const made = body();
   return { made, isFreeOfOrder: callCount.value !== calls && traversingCallCount.value === traversingCalls };
 }
@@ -93,7 +94,7 @@ export function call<T>(
   const failed = takeFailure();
   // A failed assertion or a mistake in a value counts even if a `try` in the spec caught it.
   if (failed !== null && !(made instanceof Thrown)) made = new Thrown(failed);
-  for (const source of sources) source.close();
+  for (let at = 0; at < sources.length; at++) sources[at].close();
   const specError = takeSpecError();
   if (made instanceof Thrown && made.error instanceof UnsupportedError) throw made.error;
   if (specError !== null)
@@ -118,11 +119,15 @@ export function evaluate<T>(
     },
     agree,
     drop,
-    canCopy: states.every((parts) => typeof parts === "function" || parts.split === undefined),
+    canCopy: states.every(isUnsplit),
     refusal: (message, stack) => refusalOf(nameOf(kind, name), name, message, stack),
   });
   hasReadOrder.value = readsOrder;
   return made;
+}
+
+function isUnsplit(parts: PartSource): boolean {
+  return typeof parts === "function" || parts.split === undefined;
 }
 
 /** Like `evaluate`, for a spec function that returns a plain value or a boolean instead of states. */

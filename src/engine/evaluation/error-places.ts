@@ -94,16 +94,22 @@ function placeUndefined(
   { outcomes }: OpenEvaluation,
   again: (calls: CallsByOperation) => OpenEvaluation,
 ): { readonly variable: string; readonly place: SourceLocation | null } | null {
-  const isSuspect = ({ code, operand, kind }: Operation): boolean =>
-    code === "assign" && operand === undefined && !kind.holdsUndefined;
-  if (!outcomes.some(({ operations }) => operations.some(isSuspect))) return null;
+  if (!outcomes.some(setsUndefined)) return null;
   const calls: CallsByOperation = new Map();
   for (const { operations } of again(calls).outcomes)
-    for (const operation of operations.filter(isSuspect)) {
+    for (const operation of operations.filter(isSetToUndefined)) {
       const place = placeOf(calls.get(operation));
       if (!saysUndefined(place)) return { variable: operation.kind.name, place };
     }
   return null;
+}
+
+function setsUndefined({ operations }: ActionOutcome): boolean {
+  return operations.some(isSetToUndefined);
+}
+
+function isSetToUndefined({ code, operand, kind }: Operation): boolean {
+  return code === "assign" && operand === undefined && !kind.holdsUndefined;
 }
 
 /** Stores outcomes. If a value is refused, the error names the call that put it into the state. */

@@ -40,6 +40,7 @@ import { Unordered } from "../../spec/values/unordered.ts";
 import { argumentsOf, argumentsWith } from "../../spec/values/value.ts";
 import { type Copies, copyOf } from "../identity/copies.ts";
 import { haveSameOutcomes } from "../identity/outcomes.ts";
+import { mapped } from "../mapped.ts";
 import { call, evaluate, evaluateValue, readsOrder, Thrown } from "./call-frame.ts";
 import { detachedArgument } from "./detached.ts";
 import {
@@ -79,9 +80,19 @@ export function storing<T>(
     return store();
   } catch (error) {
     if (!(error instanceof RuleError)) throw error;
-    takeSpecError();
-    throw error.restated(`${from()} ${error.message}`, culprit, place);
+    throw unstorable(error, from(), culprit, place);
   }
+}
+
+/** Returns the error that `storing` throws, for callers that cannot afford its closures. */
+export function unstorable(
+  error: RuleError,
+  from: string,
+  culprit: string | null,
+  place: SourceLocation | null = null,
+): RuleError {
+  takeSpecError();
+  return error.restated(`${from} ${error.message}`, culprit, place);
 }
 
 /** Returns and clears the spec error raised during loading, even if a `try` in the spec caught it; or null. */
@@ -141,7 +152,7 @@ export function evaluateAction(
   const made = attemptWith(null);
   const { source, error, isRangeBounded, readsOrder } = made;
   const outcomes = error === null ? checked("action", instance.action.name, made, store, attemptWith) : [];
-  const bounded = made.bounded.map((one) => detachedArgument(instance.action, one, source));
+  const bounded = mapped(made.bounded, (one) => detachedArgument(instance.action, one, source));
   const argument = error === null ? made.argument : detachedArgument(instance.action, made.argument, source);
   source.close();
   if (source.looksForReceived && error === null && needsMessage(instance, message, parts))
@@ -202,13 +213,16 @@ function perform(
       const received = instance.action.receive === null ? message : copies.message(message, instance.slot);
       return performOnce(instance, received, copies.parts(parts, false), recorder, calls);
     },
-    agree: (one, other) =>
-      one.error === null && other.error === null
-        ? haveSameOutcomes(one, other)
-        : one.error?.message === other.error?.message,
+    agree: agreePerformed,
     drop: dropMade,
   });
   return made.readsOrder === readsOrder() ? made : { ...made, readsOrder: readsOrder() };
+}
+
+function agreePerformed(one: Performed, other: Performed): boolean {
+  return one.error === null && other.error === null
+    ? haveSameOutcomes(one, other)
+    : one.error?.message === other.error?.message;
 }
 
 function performOnce(

@@ -25,7 +25,7 @@ function includesChange(made: Operation, { slot, code, operand }: Operation, sou
   if (!isRecord(before) || [before, kept].some((one) => one.constructor !== operand.constructor))
     return false;
   const proxy = proxyOf(operand);
-  const fields = proxy?.slot === slot ? [...proxy.changed.keys()] : fieldsOfRecord(operand);
+  const fields = proxy?.slot === slot ? proxy.changed.map(([field]) => field) : fieldsOfRecord(operand);
   return fields.every((field) =>
     [kept, before].some((one) => haveSameContent(one.get(field), operand.get(field))),
   );

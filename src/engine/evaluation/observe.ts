@@ -13,7 +13,7 @@ import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Bound } from "../../spec/state/variables.ts";
 import { type RecordType, recordTypeOf } from "../../spec/values/record-types.ts";
 import { isValueObject, SELF } from "../../spec/values/value.ts";
-import { type FieldReader, proxyOf, RecordProxy } from "./record-proxy.ts";
+import { type FieldChange, type FieldReader, proxyOf, RecordProxy } from "./record-proxy.ts";
 
 /** A pseudo-field for a value's record type or field names. These can vary, so SHAPE is read before any field. */
 export const SHAPE = "\u0000shape";
@@ -101,10 +101,10 @@ export class ObservedSource implements ValueSource, FieldReader {
   readonly #parts: ObservedParts;
   readonly #recorder: Recorder | null;
   readonly #side: 0 | 1;
-  /** Null until the first proxy is needed, like the next field. An evaluation without a recorder needs none. */
+  /** Null until the first proxy is needed. An evaluation without a recorder needs none. */
   #proxies: Map<number, unknown> | null = null;
   /** The slots whose proxy was handed out but has not been read yet. */
-  #unread: Set<number> | null = null;
+  readonly #unread: number[] = [];
   #open = true;
 
   /** Without a recorder, the function gets the values instead of proxies. `isProperty` allows reading histories. */
@@ -131,9 +131,11 @@ export class ObservedSource implements ValueSource, FieldReader {
       return parts.value(slot);
     }
     this.#proxies ??= new Map();
-    this.#unread ??= new Set();
-    if (!this.#proxies.has(slot)) this.#proxies.set(slot, this.#proxyAt(slot));
-    return this.#proxies.get(slot);
+    const known = this.#proxies.get(slot);
+    if (known !== undefined) return known;
+    const made = this.#proxyAt(slot);
+    this.#proxies.set(slot, made);
+    return made;
   }
 
   get isSplit(): boolean {
@@ -153,7 +155,6 @@ export class ObservedSource implements ValueSource, FieldReader {
     recorder.note(this.#side, slot, SHAPE);
     const type = this.#parts.recordType!(slot);
     if (type !== null) {
-      this.#unread!.add(slot);
       return this.#handedOut(new RecordProxy(this, slot, type).record, slot);
     }
     const part = this.#parts.value(slot);
@@ -167,8 +168,17 @@ export class ObservedSource implements ValueSource, FieldReader {
   }
 
   #handedOut(proxy: object, slot: number): object {
+    this.#unread.push(slot);
     this.#parts.noteProxy?.(proxy, slot);
     return proxy;
+  }
+
+  #noteUse(slot: number): void {
+    const unread = this.#unread;
+    if (unread.length === 0) return;
+    // A function usually reads the proxy that it got last.
+    if (unread[unread.length - 1] === slot) unread.pop();
+    else if (unread.includes(slot)) unread.splice(unread.indexOf(slot), 1);
   }
 
   /** Returns whether `read` has returned this object. */
@@ -187,9 +197,10 @@ export class ObservedSource implements ValueSource, FieldReader {
 
   close(): void {
     // If the function got a record's proxy but read no field, it may have compared identities. Record a whole read.
-    const end = this.#parts.split?.firstPart ?? Number.POSITIVE_INFINITY;
-    if (this.#unread !== null && this.#recorder?.notesUnused)
-      for (const slot of this.#unread) if (slot < end) this.#recorder.note(this.#side, slot, null);
+    if (this.#unread.length > 0 && this.#recorder!.notesUnused) {
+      const end = this.#parts.split?.firstPart ?? Number.POSITIVE_INFINITY;
+      for (const slot of this.#unread) if (slot < end) this.#recorder!.note(this.#side, slot, null);
+    }
     this.#open = false;
   }
 
@@ -205,13 +216,13 @@ export class ObservedSource implements ValueSource, FieldReader {
 
   #noteField(slot: number, field: string): void {
     this.assertOpen();
-    this.#unread?.delete(slot);
+    this.#noteUse(slot);
     this.#recorder!.note(this.#side, slot, field);
   }
 
   readRecord(slot: number): AnyRecord {
     this.assertOpen();
-    this.#unread?.delete(slot);
+    this.#noteUse(slot);
     this.#recorder!.note(this.#side, slot, null);
     return this.peekRecord(slot);
   }
@@ -224,10 +235,10 @@ export class ObservedSource implements ValueSource, FieldReader {
    * If `value` was derived from the record in `slot` by setting fields, returns those fields; else null. The caller
    * must take the other fields from the current state, because the function may not have read them.
    */
-  changesOf(value: unknown, slot: number): ReadonlyMap<string, unknown> | null {
+  changesOf(value: unknown, slot: number): readonly FieldChange[] | null {
     const proxy = proxyOf(value);
     if (proxy === undefined || proxy.reader !== this || proxy.slot !== slot) return null;
-    this.#unread?.delete(slot);
+    this.#noteUse(slot);
     return proxy.changed;
   }
 
@@ -235,9 +246,8 @@ export class ObservedSource implements ValueSource, FieldReader {
   #fieldsOf(part: object, slot: number): object {
     const recorder = this.#recorder!;
     const side = this.#side;
-    this.#unread!.add(slot);
     const readWhole = (): void => {
-      this.#unread?.delete(slot);
+      this.#noteUse(slot);
       recorder.note(side, slot, null);
     };
     return new Proxy(part, {

@@ -24,7 +24,8 @@ export interface FieldReader {
   peekRecord(slot: number): AnyRecord;
 }
 
-const NO_CHANGES: ReadonlyMap<string, unknown> = new Map();
+/** A field that a spec has set, and its value. */
+export type FieldChange = readonly [field: string, value: unknown];
 
 /** The target of a JavaScript Proxy. It inherits from the record's type, and points to the RecordProxy. */
 type Target = new (proxy: RecordProxy) => { readonly proxy: RecordProxy };
@@ -64,25 +65,22 @@ export class RecordProxy implements ProxyHandler<object> {
   readonly reader: FieldReader;
   readonly slot: number;
   readonly type: RecordType;
-  readonly changed: ReadonlyMap<string, unknown>;
+  /** Has each field once. An array is copied faster than a Map. */
+  readonly changed: FieldChange[];
   /** The object that the spec is given. */
   readonly record: object;
   /** If this proxy is the result of an update such as `set`: the proxied record that was updated. */
   readonly parent: object | undefined;
+  readonly #Target: Target;
 
-  constructor(
-    reader: FieldReader,
-    slot: number,
-    type: RecordType,
-    changed: ReadonlyMap<string, unknown> = NO_CHANGES,
-    parent?: object,
-  ) {
-    this.parent = parent;
+  constructor(reader: FieldReader, slot: number, type: RecordType, parent: RecordProxy | null = null) {
+    this.parent = parent?.record;
+    this.#Target = parent === null ? targetOf(type) : parent.#Target;
     this.reader = reader;
     this.slot = slot;
     this.type = type;
-    this.changed = changed;
-    this.record = new Proxy(new (targetOf(type))(this), this);
+    this.changed = parent === null ? [] : parent.changed.slice();
+    this.record = new Proxy(new this.#Target(this), this);
   }
 
   get(_target: object, key: string | symbol): unknown {
@@ -91,10 +89,10 @@ export class RecordProxy implements ProxyHandler<object> {
     const { sample, fieldSet } = this.type;
     if (typeof key === "string") {
       if (fieldSet.has(key)) return this.#field(key);
-      // Immutable.js reads these keys to recognize a record and its type.
-      if (key === "constructor" || key.startsWith("@@__IMMUTABLE")) return Reflect.get(sample, key, sample);
       const method = this.#method(key);
       if (method !== undefined) return method;
+      // Immutable.js reads these keys to recognize a record and its type.
+      if (key === "constructor" || key.startsWith("@@__IMMUTABLE")) return sample[key];
       this.#expectNoSlip(key);
     }
     const record = this.#whole();
@@ -130,20 +128,12 @@ export class RecordProxy implements ProxyHandler<object> {
         return (field: string, otherwise?: unknown) =>
           sample.has(field) ? this.#field(field) : sample.get(field, otherwise);
       case "set":
-        return (field: string, value: unknown) => this.#withFields([[this.#known(field, value), value]]);
+        return (field: string, value: unknown) => this.#withField(this.#known(field, value), value);
       case "remove":
       case "delete":
-        return (field: string) => this.#withFields([[field, undefined]]);
+        return (field: string) => this.#withField(field, undefined);
       case "merge":
-        return (...given: readonly object[]) =>
-          this.#withFields(
-            given.flatMap((fields) =>
-              entriesOf(fields).map(([field, value]): [string, unknown] => [
-                isPlainObject(fields) ? this.#known(field, value) : field,
-                value,
-              ]),
-            ),
-          );
+        return (...given: readonly object[]) => this.#merged(given);
       case "update":
         return (...given: readonly unknown[]) => this.#updated(given);
       // These methods change the first field of their path.
@@ -170,7 +160,7 @@ export class RecordProxy implements ProxyHandler<object> {
     const [field] = given as [string];
     this.#known(field, null);
     const made = change(this.#field(field));
-    return this.#withFields([[this.#known(field, made), made]]);
+    return this.#withField(this.#known(field, made), made);
   }
 
   /**
@@ -178,8 +168,8 @@ export class RecordProxy implements ProxyHandler<object> {
    * `undefined`, because Immutable.js would reset the field to its default: a missing `return` could empty a log.
    */
   #known(field: string, value: unknown): string {
-    const { sample, name, fields } = this.type;
-    if (sample.has(field)) {
+    const { sample, name, fields, fieldSet } = this.type;
+    if (fieldSet.has(field) || sample.has(field)) {
       if (value !== undefined || sample.get(field) === undefined || saysUndefined(callSite())) return field;
       throw new RuleError(
         `sets the field ${field} of the record ${name} to undefined; did you forget return in a function? To reset the field to its default, use remove("${field}")`,
@@ -197,17 +187,52 @@ export class RecordProxy implements ProxyHandler<object> {
   }
 
   #field(field: string): unknown {
-    return this.changed.has(field) ? this.changed.get(field) : this.reader.readField(this.slot, field);
+    const at = this.positionOfChange(field);
+    return at < 0 ? this.reader.readField(this.slot, field) : this.changed[at][1];
   }
 
-  #withFields(fields: readonly (readonly [string, unknown])[]): object {
-    const { sample } = this.type;
-    const changed = new Map(this.changed);
-    // As in Immutable.js, `undefined` sets a field to its default value. The patch of `set` decides about an unknown field.
-    for (const [field, value] of fields)
-      if (sample.has(field)) changed.set(field, value === undefined ? sample.get(field) : value);
-      else sample.set(field, value);
-    return new RecordProxy(this.reader, this.slot, this.type, changed, this.record).record;
+  /** Returns the position of a field in `changed`, or -1. */
+  positionOfChange(field: string): number {
+    const { changed } = this;
+    let at = changed.length - 1;
+    while (at >= 0 && changed[at][0] !== field) at--;
+    return at;
+  }
+
+  #withField(field: string, value: unknown): object {
+    const updated = this.#copy();
+    updated.#put(field, value);
+    return updated.record;
+  }
+
+  #merged(given: readonly object[]): object {
+    const updated = this.#copy();
+    for (const fields of given)
+      if (isPlainObject(fields))
+        for (const field of Object.keys(fields)) {
+          const value = fields[field];
+          updated.#put(this.#known(field, value), value);
+        }
+      else
+        for (const [field, value] of Seq.Keyed<string, unknown>(fields as never).entries())
+          updated.#put(field, value);
+    return updated.record;
+  }
+
+  #copy(): RecordProxy {
+    return new RecordProxy(this.reader, this.slot, this.type, this);
+  }
+
+  /** Sets a field of a proxy that the spec has not got yet. As in Immutable.js, `undefined` sets the default value. */
+  #put(field: string, value: unknown): void {
+    const { sample, fieldSet } = this.type;
+    // The patch of `set` decides about an unknown field.
+    if (!fieldSet.has(field) && !sample.has(field)) return void sample.set(field, value);
+    const known = this.positionOfChange(field);
+    this.changed[known < 0 ? this.changed.length : known] = [
+      field,
+      value === undefined ? sample.get(field) : value,
+    ];
   }
 
   #changedByPath(method: string, path: readonly unknown[], given: readonly unknown[]): unknown {
@@ -220,7 +245,7 @@ export class RecordProxy implements ProxyHandler<object> {
       path,
       ...given,
     );
-    return isField ? this.#withFields([[first, made.get(first, undefined)]]) : made;
+    return isField ? this.#withField(first, made.get(first, undefined)) : made;
   }
 
   #whole(): AnyRecord {
@@ -228,7 +253,7 @@ export class RecordProxy implements ProxyHandler<object> {
   }
 
   #withChanges(record: AnyRecord): AnyRecord {
-    return record.merge(this.changed as unknown as Iterable<[string, unknown]>);
+    return this.changed.length === 0 ? record : record.merge(this.changed as [string, unknown][]);
   }
 }
 
@@ -242,9 +267,3 @@ export function holdsProxy(value: unknown): boolean {
 }
 
 refuseEqualDefaults(holdsProxy);
-
-function entriesOf(fields: object): [string, unknown][] {
-  return isPlainObject(fields)
-    ? Object.entries(fields)
-    : [...Seq.Keyed<string, unknown>(fields as never).entries()];
-}

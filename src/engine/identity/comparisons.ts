@@ -150,26 +150,40 @@ export function withSingleAttempts<T>(repeat: () => T): T {
   return isSingle.during(true, repeat);
 }
 
+/** Calls `run` as this attempt. Every evaluation passes here, so it needs no closure for `during`. */
+function performAttempt<T>(attempt: IdentityAttempt, run: (copies: Copies | null) => T): T {
+  const outer = current.value;
+  current.value = attempt;
+  try {
+    return run(attempt.copies);
+  } finally {
+    current.value = outer;
+  }
+}
+
 /** Returns the result of an evaluation. Throws if it depends on the answer to an ambiguous comparison. */
-export function unambiguous<T>({ attempt, agree, drop, canCopy, refusal }: ComparingEvaluation<T>): T {
-  const perform = (one: IdentityAttempt): T => current.during(one, () => attempt(one.copies));
-  if (isSingle.value) return perform(new IdentityAttempt(new Copies(), []));
-  const first = new IdentityAttempt(null, []);
-  const shared = perform(first);
+export function unambiguous<T>(evaluation: ComparingEvaluation<T>): T {
+  const first = new IdentityAttempt(isSingle.value ? new Copies() : null, []);
+  const shared = performAttempt(first, evaluation.attempt);
   if (first.cause === null) return shared;
-  drop(shared);
-  if (!canCopy) throw refusal("depends on the object identity of equal values; use same(a, b)", first.cause);
+  evaluation.drop(shared);
+  return repeatOnCopies(evaluation, first, first.cause);
+}
+
+function repeatOnCopies<T>(evaluation: ComparingEvaluation<T>, first: IdentityAttempt, cause: Error): T {
+  const { attempt, agree, drop, canCopy, refusal } = evaluation;
+  if (!canCopy) throw refusal("depends on the object identity of equal values; use same(a, b)", cause);
   requirePatches().watchUpdates();
   let last = new IdentityAttempt(new Copies(), []);
-  const result = perform(last);
-  if (first.hasComparedCopies && !last.hasCompared) throw refusal(AMBIGUOUS, first.cause);
+  const result = performAttempt(last, attempt);
+  if (first.hasComparedCopies && !last.hasCompared) throw refusal(AMBIGUOUS, cause);
   for (let count = 1; ; count++) {
     const at = last.choices.findLastIndex(({ answer }) => answer);
     if (at === -1) return result;
     const { stack } = last.choices[at];
     if (count === ATTEMPTS_MAX) throw refusal(TOO_MANY, stack);
     last = new IdentityAttempt(new Copies(), [...last.choices.slice(0, at), { answer: false, stack }]);
-    const other = perform(last);
+    const other = performAttempt(last, attempt);
     if (!last.hasUsedAll || !agree(result, other)) throw refusal(AMBIGUOUS, stack);
     drop(other);
   }

@@ -97,7 +97,7 @@ function compareRecords(a: AnyRecord, b: AnyRecord, areSame: Equality): boolean 
   const haveOneBase = ofA !== undefined && ofA.reader === ofB?.reader && ofA.slot === ofB.slot;
   return type.fields.every(
     (field) =>
-      (haveOneBase && !ofA.changed.has(field) && !ofB.changed.has(field)) ||
+      (haveOneBase && ofA.positionOfChange(field) < 0 && ofB.positionOfChange(field) < 0) ||
       areSame(a.get(field), b.get(field)),
   );
 }

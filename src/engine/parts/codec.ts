@@ -89,9 +89,21 @@ export class Codec {
   }
 
   /** Returns the canonical bytes of a value. Throws a ValueError with the path of any unsupported value in it. */
-  encode(value: unknown, naming: IdNumbering | null = null, outerLevels = 0): Uint8Array {
+  encode(value: unknown, naming: IdNumbering | null = null): Uint8Array {
+    const codec = this.#encoded(value, naming, 0);
+    return codec.#bytes.slice(0, codec.#length);
+  }
+
+  /** Like `encode`, but the next call overwrites the result. `outerLevels` count towards the limit on nesting. */
+  encodeInPlace(value: unknown, outerLevels: number): Uint8Array {
+    const codec = this.#encoded(value, null, outerLevels);
+    return codec.#bytes.subarray(0, codec.#length);
+  }
+
+  /** Returns the codec whose buffer holds the encoding. */
+  #encoded(value: unknown, naming: IdNumbering | null, outerLevels: number): Codec {
     // This call can be nested: encoding a proxy reads its content, and that read may call `encode` for a key.
-    if (this.#isWriting) return new Codec(this.#sets).encode(value, naming, outerLevels);
+    if (this.#isWriting) return new Codec(this.#sets).#encoded(value, naming, outerLevels);
     this.#length = 0;
     this.#nesting = outerLevels;
     this.#naming = naming;
@@ -101,7 +113,7 @@ export class Codec {
     } finally {
       this.#isWriting = false;
     }
-    return this.#bytes.slice(0, this.#length);
+    return this;
   }
 
   /** With `reversed`, inserts the members of unordered collections in the opposite order. */
@@ -282,11 +294,11 @@ export class Codec {
     }
   }
 
-  #within(path: string, value: unknown): void {
+  #within(path: string | number, value: unknown): void {
     try {
       this.#write(value);
     } catch (error) {
-      throw atPath(path, error);
+      throw atPath(String(path), error);
     }
   }
 
@@ -296,7 +308,7 @@ export class Codec {
       this.#byte(isList(value) ? TAG.list : TAG.stack);
       this.#varint(items.size);
       let at = 0;
-      for (const item of items) this.#within(String(at++), item);
+      for (const item of items) this.#within(at++, item);
     } else if (isSet(value)) {
       const ordered = isOrdered(value);
       this.#byte(ordered ? TAG.orderedSet : TAG.set);
@@ -324,16 +336,18 @@ export class Codec {
       starts.push(this.#length);
       write(member);
     }
-    if (!ordered) this.#sort(starts);
+    if (!ordered && starts.length > 1) this.#sort(starts);
   }
 
   /** Sorts the values that were written last, which begin at the offsets `starts`, by their encodings. */
   #sort(starts: number[]): void {
     const end = this.#length;
-    const order = starts.map((_, n) => n);
-    starts.push(end);
+    const count = starts.push(end) - 1;
+    let sorted = 1;
+    while (sorted < count && compareSpans(this.#bytes, starts, sorted - 1, sorted) <= 0) sorted++;
+    if (sorted >= count) return;
+    const order = starts.slice(1).map((_, n) => n);
     const compare = (a: number, b: number): number => compareSpans(this.#bytes, starts, a, b);
-    if (order.every((n) => n === 0 || compare(n - 1, n) <= 0)) return;
     // Append the sorted values, then move them over the unsorted ones.
     for (const n of order.sort(compare)) this.#raw(this.#bytes, starts[n], starts[n + 1]);
     this.#bytes.copyWithin(starts[0], end, this.#length);

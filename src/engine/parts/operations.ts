@@ -4,6 +4,7 @@ import { hash, is } from "immutable";
 import { addsCopy, type FifoRules, MERGED_COPIES_MAX, type UnorderedRules } from "../../spec/networks.ts";
 import { Disabled, type OperationCode, SENDING } from "../../spec/state/state-variable.ts";
 import { applied, storing } from "../evaluation/evaluate-spec.ts";
+import type { FieldChange } from "../evaluation/record-proxy.ts";
 import { KEY_OF_ENTRY, KEY_POSITION } from "../split/key-reads.ts";
 import type { ClientCalls } from "./client-calls.ts";
 import { looksFor, mistakenMessage } from "./equal-messages.ts";
@@ -69,12 +70,12 @@ export class PartOperations {
   }
 
   /** Returns the id of an operation that sets the `changed` fields. It fits any record of the same shape as `part`. */
-  internChange(slot: number, part: number, changed: ReadonlyMap<string, unknown>): number {
+  internChange(slot: number, part: number, changed: readonly FieldChange[]): number {
     const stored = this.#parts.kinds[this.#parts.kindAt[slot]];
     const members = this.#parts.kinds[stored.members];
     const shape = this.#parts.shapeAt(stored, part);
     const words: number[] = [];
-    for (const [field, value] of changed)
+    for (const { 0: field, 1: value } of changed)
       words.push(shape.positions.get(field)!, this.#parts.internField(members, field, value));
     const id = this.#parts.internWords(this.#parts.kinds[this.#parts.changesKind], sortPairs(words));
     return this.#parts.internOperationWords(slot, CHANGE, id);

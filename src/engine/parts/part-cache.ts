@@ -15,7 +15,9 @@ export class PartCache<T, Key = number> {
   }
 
   get(kind: number, id: Key): T | undefined {
-    return this.#young[kind]?.get(id) ?? this.#old[kind]?.get(id);
+    // A cached value may be null.
+    const young = this.#young[kind]?.get(id);
+    return young === undefined ? this.#old[kind]?.get(id) : young;
   }
 
   put(kind: number, id: Key, made: T, size: number): void {

@@ -79,7 +79,7 @@ export class PartValues extends PartTable {
   #internValue(stored: StoredKind, value: unknown, outerLevels = 0): number {
     const known = this.#knownId(stored, value);
     if (known !== undefined) return known;
-    const id = this.internBytes(stored, this.codec.encode(value, null, outerLevels));
+    const id = this.internBytes(stored, this.codec.encodeInPlace(value, outerLevels));
     if (isSmall(value) && stored.primitives.size < PRIMITIVES_MAX) stored.primitives.set(value, id);
     return id;
   }
@@ -139,7 +139,10 @@ export class PartValues extends PartTable {
   }
 
   /** Gives a spec function access to the state `ids`. Reading one field does not decode the rest of its record. */
-  observed(ids: Int32Array, reversed = false): ObservedParts {
+  observed(
+    ids: Int32Array,
+    reversed = false,
+  ): Required<Pick<ObservedParts, "value" | "recordType" | "field">> {
     const { kindAt } = this;
     return {
       value: (at) => this.value(kindAt[at], ids[at], reversed),
@@ -149,7 +152,7 @@ export class PartValues extends PartTable {
       },
       field: (at, field) => {
         const stored = this.kinds[kindAt[at]];
-        const position = this.positionOf(stored.ordinal, ids[at], field);
+        const position = this.shapeAt(stored, ids[at]).positions.get(field)!;
         return this.value(stored.members, this.member(stored.ordinal, ids[at], position), reversed);
       },
     };
@@ -216,7 +219,9 @@ export class PartValues extends PartTable {
       for (let at = 0; at < fields.length; at++) made[fields[at]] = memberAt(at + 1);
       return type === null ? Object.freeze(made) : type.make(made);
     }
-    if (stored.form === "ordered") return List(Array.from({ length }, (_, at) => memberAt(at)));
+    if (stored.form === "ordered") return List(this.content(stored, id).map((_, at) => memberAt(at)));
+    // Sorting encodes the messages, and most links hold just one.
+    if (length === 2) return ImmutableMap([[memberAt(0), arena[start + 1]]]);
     const entries = Array.from({ length: length / 2 }, (_, n) => ({
       bytes: this.bytesOf(members, arena[start + 2 * n]),
       entry: [memberAt(2 * n), arena[start + 2 * n + 1]] as [unknown, number],
@@ -307,10 +312,10 @@ export class PartValues extends PartTable {
     return this.kinds[this.kindAt[link]].members;
   }
 
-  /** Returns [part kind, id] of the part in a slot or, if `field` is not null, of that field's value. */
-  foundWithKind(ids: Int32Array, slot: number, field: string | null): readonly [number, number] {
+  /** Returns the part kind of the id that `found` returns. */
+  kindFound(slot: number, field: string | null): number {
     const kind = this.kindAt[slot];
-    return [field === null ? kind : this.kinds[kind].members, this.found(ids, slot, field)];
+    return field === null ? kind : this.kinds[kind].members;
   }
 }
 

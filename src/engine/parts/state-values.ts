@@ -53,18 +53,21 @@ export class StateValues {
         this.#readers.set(source, stateReader(this.#parts, ids, isReversed, source));
       return split.proxy(this.#readers.get(source)!);
     };
-    return { ...parts, split: { proxy, firstPart: this.declared.slotCount } };
+    const { value, recordType, field } = parts;
+    return { value, recordType, field, split: { proxy, firstPart: this.declared.slotCount } };
   }
 
   /** Returns a reader of the state `ids` by slot of the declared model. It reassembles split variables. */
   whole(ids: Int32Array, isReversed = false): PartAt {
-    const reader = stateReader(this.#parts, ids, isReversed, null);
+    const parts = this.#parts;
+    if (!this.isSplit) return (slot) => parts.value(parts.kindAt[slot], ids[slot], isReversed);
+    const reader = stateReader(parts, ids, isReversed, null);
     const joined = new Map<number, unknown>();
     return (slot) => {
       const split = this.#splits.get(slot);
       if (split === undefined) return reader.part(slot);
       if (!joined.has(slot)) {
-        const { codec } = this.#parts;
+        const { codec } = parts;
         const value = split.joined(reader);
         // The audit needs equal members to be separate objects, as they are without splitting, so decode a copy.
         joined.set(slot, isReversed ? codec.decode(codec.encode(value), true) : value);

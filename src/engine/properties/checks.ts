@@ -421,7 +421,8 @@ export class Checks {
   ): { answer: CheckAnswer; reads: readonly Read[]; listed: readonly StateVariable[] } {
     const recorder = new Recorder();
     recorder.notesUnused = this.notesUnused;
-    const [from, to] = [this.#values.observed(before, isReversed), this.#values.observed(after, isReversed)];
+    const from = this.#values.observed(before, isReversed);
+    const to = after === before ? from : this.#values.observed(after, isReversed);
     const answer = ask(check.question, bound, from, to, recorder);
     return { answer, reads: recorder.reads, listed: recorder.listed };
   }
@@ -436,6 +437,7 @@ export class Checks {
     before: Int32Array,
     after: Int32Array,
   ): CheckAnswer {
-    return ask(check.question, bound, this.#values.whole(before, true), this.#values.whole(after, true));
+    const from = this.#values.whole(before, true);
+    return ask(check.question, bound, from, check.kind === "step" ? this.#values.whole(after, true) : from);
   }
 }

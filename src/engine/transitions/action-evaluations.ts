@@ -4,12 +4,12 @@ import { EvaluationError, RuleError } from "../../spec/errors.ts";
 import type { FaultKind } from "../../spec/faults/kinds.ts";
 import { codeOfKind, mayEndOutage } from "../../spec/faults/kinds.ts";
 import type { Model } from "../../spec/model/model.ts";
-import type { Operation } from "../../spec/state/made.ts";
+import { type Operation, withoutOverwritten } from "../../spec/state/made.ts";
 import type { Basis } from "../basis.ts";
 import { BEYOND, NotDeterministicError } from "../evaluation/decision-tree.ts";
 import { detachedArgument } from "../evaluation/detached.ts";
 import type { ActionOutcome } from "../evaluation/error-places.ts";
-import { type ActionResult, evaluateAction, storing } from "../evaluation/evaluate-spec.ts";
+import { type ActionResult, evaluateAction, unstorable } from "../evaluation/evaluate-spec.ts";
 import { EvaluationTree } from "../evaluation/evaluation-tree.ts";
 import { type Instance, instancesOf } from "../evaluation/instances.ts";
 import {
@@ -60,7 +60,9 @@ export type OutcomeWatcher = (
 export function writesOf({
   steps,
 }: Pick<CompiledOutcome, "steps">): { readonly slot: number; readonly code: number }[] {
-  return Array.from({ length: steps.length / 2 }, (_, n) => ({ slot: steps[2 * n], code: steps[2 * n + 1] }));
+  const writes = [];
+  for (let n = 0; n < steps.length; n += 2) writes.push({ slot: steps[n], code: steps[n + 1] });
+  return writes;
 }
 
 export interface ActionEvaluation extends Omit<ActionResult<CompiledOutcome>, "boundsHit"> {
@@ -396,11 +398,7 @@ export class ActionEvaluations {
     source: ObservedSource,
     ids: Int32Array,
   ): CompiledOutcome {
-    const operations = storing(
-      () => `action ${action.name}:`,
-      action.name,
-      () => this.values.writesOf(withoutOverwritten(all), source),
-    );
+    const operations = this.#writesOf(action, withoutOverwritten(all), source);
     // Without splitting, these changes would be one assignment. A RuleError makes the search retry without splitting.
     if (operations.length > OPERATIONS_MAX && this.values.isSplit)
       throw new RuleError(
@@ -413,40 +411,47 @@ export class ActionEvaluations {
         `action ${action.name} makes ${operations.length} changes in one step, and the limit is ${OPERATIONS_MAX}; split it into several steps`,
       );
     const steps = new Int32Array(operations.length * 2);
-    operations.forEach(({ slot, code, operand, kind }, n) => {
-      steps[2 * n] = slot;
-      steps[2 * n + 1] = storing(
-        () => `action ${action.name}: ${kind.describe(slot)}`,
-        action.name,
-        () => {
-          if (code !== "assign") return this.parts.operations.intern(slot, code, operand);
-          const changed = source.changesOf(operand, slot);
-          return changed === null
-            ? -1 - this.parts.intern(kind.ordinal, operand)
-            : this.parts.operations.internChange(slot, ids[slot], changed);
-        },
-      );
-    });
+    for (let n = 0; n < operations.length; n++) {
+      steps[2 * n] = operations[n].slot;
+      steps[2 * n + 1] = this.#codeOf(action, operations[n], source, ids);
+    }
     const lasting = this.values.withoutProxies(action, detachedArgument(action, argument, source));
     const label = labelOf(this.parts.codec, action, lasting);
     return { steps, wrote: all.length > 0, fault, label, argument: lasting };
   }
+
+  #writesOf({ name }: Instance["action"], operations: readonly Operation[], source: ObservedSource): Writes {
+    try {
+      return this.values.writesOf(operations, source);
+    } catch (error) {
+      throw error instanceof RuleError ? unstorable(error, `action ${name}:`, name) : error;
+    }
+  }
+
+  /** Interns a write; see `CompiledOutcome.steps`. */
+  #codeOf(
+    { name }: Instance["action"],
+    write: Writes[number],
+    source: ObservedSource,
+    ids: Int32Array,
+  ): number {
+    const { slot, code, operand, kind } = write;
+    const { parts } = this;
+    try {
+      if (code !== "assign") return parts.operations.intern(slot, code, operand);
+      const changed = source.changesOf(operand, slot);
+      return changed === null
+        ? -1 - parts.intern(kind.ordinal, operand)
+        : parts.operations.internChange(slot, ids[slot], changed);
+    } catch (error) {
+      throw error instanceof RuleError
+        ? unstorable(error, `action ${name}: ${kind.describe(slot)}`, name)
+        : error;
+    }
+  }
 }
 
-/**
- * Drops the operations that a later assignment to the same slot overwrites. This is needed for correctness. Assigning a
- * record writes only the fields that differ from the original state, so it would not undo an earlier operation.
- */
-function withoutOverwritten(operations: readonly Operation[]): readonly Operation[] {
-  const assigned = new Set<number>();
-  const remaining: Operation[] = [];
-  for (const operation of [...operations].reverse()) {
-    if (assigned.has(operation.slot)) continue;
-    if (operation.code === "assign") assigned.add(operation.slot);
-    remaining.push(operation);
-  }
-  return remaining.reverse();
-}
+type Writes = ReturnType<StateValues["writesOf"]>;
 
 type RowFacts = Pick<ReducedEvaluation, "outcomes"> &
   Pick<ActionEvaluation, "boundsHit" | "passedBound" | "error">;

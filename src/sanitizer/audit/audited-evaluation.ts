@@ -156,7 +156,7 @@ export function placesOf(
     const place = placeOf(parts, slot, isOfBucket ? "" : field, side);
     places = (places + place) | 0;
     if (isOfBucket) addBucketRead(parts, states[side], { side, slot, field }, place, pattern);
-    else pattern.addPart(...parts.foundWithKind(states[side], slot, field), slot, place);
+    else pattern.addPart(parts.kindFound(slot, field), parts.found(states[side], slot, field), slot, place);
   }
   return places;
 }

@@ -7,7 +7,7 @@
 
 import type { PartStore } from "../../engine/parts/part-store.ts";
 import { avalanche } from "../../engine/parts/words.ts";
-import { type Id, isId } from "../../spec/values/ids.ts";
+import { isId } from "../../spec/values/ids.ts";
 
 export class NamePattern {
   readonly #parts: PartStore;
@@ -33,14 +33,19 @@ export class NamePattern {
   /** Adds the scalarset members among a function's arguments. */
   addBound(bound: Readonly<Record<string, unknown>>): void {
     const { names } = this.#parts;
-    Object.values(bound).forEach((value, at) => {
-      if (!isId(value) || !names.sets.some(({ name }) => name === value.set)) return;
-      const name = names.nameOf(value as Id);
+    const values = Object.values(bound);
+    for (let at = 0; at < values.length; at++) {
+      const value = values[at];
+      if (!isId(value) || !names.sets.some(({ name }) => name === value.set)) continue;
+      const name = names.nameOf(value);
       this.signatures[name] = (this.signatures[name] + avalanche(at + 1)) | 0;
-    });
+    }
   }
 
   get hash(): number {
-    return avalanche(this.signatures.reduce((hash, sum) => (hash + avalanche(sum)) | 0, this.#nameless));
+    const { signatures } = this;
+    let hash = this.#nameless;
+    for (let name = 0; name < signatures.length; name++) hash = (hash + avalanche(signatures[name])) | 0;
+    return avalanche(hash);
   }
 }

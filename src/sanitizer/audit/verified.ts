@@ -17,21 +17,21 @@ export class Verified {
 
   /** Returns whether the input was verified with this result; null if it is unknown. `input` has 53 bits. */
   agrees(of: number, input: number, result: () => string): boolean | null {
-    const [at, key] = this.#placeOf(of, input);
+    const { at, key } = this.#placeOf(of, input);
     return this.#words[at] === key ? this.#words[at + 1] === (key ^ hashOfText(result())) : null;
   }
 
   add(of: number, input: number, result: string): void {
-    const [at, key] = this.#placeOf(of, input);
+    const { at, key } = this.#placeOf(of, input);
     this.#words[at] = key;
     this.#words[at + 1] = key ^ hashOfText(result);
   }
 
-  #placeOf(of: number, input: number): [at: number, key: number] {
+  #placeOf(of: number, input: number): { readonly at: number; readonly key: number } {
     const ofFunction = avalanche(of + 1);
     const key = (input / 2 ** 21) ^ ofFunction;
     // Many properties have the same input. In one slot, they would evict each other.
     const slot = (input % 2 ** 21) ^ avalanche(ofFunction);
-    return [(2 * slot) & (this.#words.length - 1), key || 1];
+    return { at: (2 * slot) & (this.#words.length - 1), key: key || 1 };
   }
 }

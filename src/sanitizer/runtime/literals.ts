@@ -24,6 +24,7 @@ import { currentAttempt } from "../../engine/identity/comparisons.ts";
 import { noteOtherKind, refuseVariable, variableBehind } from "../../engine/identity/mismatches.ts";
 import { haveSameContent, isObject } from "../../engine/identity/same.ts";
 import { RuleError } from "../../spec/errors.ts";
+import { isId } from "../../spec/values/ids.ts";
 import { refuseMistake } from "../../spec/values/mistakes.ts";
 import { areIdSets, haveSameIds, Unordered } from "../../spec/values/unordered.ts";
 import { isPlainObject, isValueObject, value } from "../../spec/values/value.ts";
@@ -147,7 +148,8 @@ export function watchLiterals(): void {
   const watch = (prototype: object, name: string, check: (self: never, literal: object) => void): void => {
     const original = Reflect.get(prototype, name) as (first: unknown, second: unknown) => unknown;
     function value(this: never, first: unknown, second: unknown): unknown {
-      if (typeof first === "object" && isNative(first)) check(this, first);
+      // Most keys are ids, which are the cheapest to recognize.
+      if (typeof first === "object" && !isId(first) && isNative(first)) check(this, first);
       return original.call(this, first, second);
     }
     Object.defineProperty(prototype, name, { value, writable: true, configurable: true });

@@ -20,3 +20,20 @@ export function operationsUpTo(last: OperationList | null): Operation[] {
   for (let change = last; change !== null; change = change.before) operations.push(change.operation);
   return operations.reverse();
 }
+
+/**
+ * Drops the operations that a later assignment to the same slot overwrites. This is needed for correctness. Assigning a
+ * record writes only the fields that differ from the original state, so it would not undo an earlier operation.
+ */
+export function withoutOverwritten(operations: readonly Operation[]): readonly Operation[] {
+  if (operations.length < 2) return operations;
+  const assigned = new Set<number>();
+  const remaining: Operation[] = [];
+  for (let at = operations.length - 1; at >= 0; at--) {
+    const operation = operations[at];
+    if (assigned.has(operation.slot)) continue;
+    if (operation.code === "assign") assigned.add(operation.slot);
+    remaining.push(operation);
+  }
+  return remaining.reverse();
+}

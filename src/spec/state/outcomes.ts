@@ -15,9 +15,10 @@ export function allOf(outcome: Outcome): Outcome {
     : outcome;
 }
 
-export function everyStateIn(outcome: Outcome): State[] {
-  if (Array.isArray(outcome)) return outcome.flatMap(everyStateIn);
-  return outcome instanceof State ? [outcome] : [];
+export function everyStateIn(outcome: Outcome, found: State[] = []): State[] {
+  if (outcome instanceof State) found.push(outcome);
+  else if (Array.isArray(outcome)) for (const one of outcome) everyStateIn(one, found);
+  return found;
 }
 
 /** Whether neither the action nor one of its alternatives is disabled. A guard may drop what was built before it. */
@@ -43,7 +44,8 @@ export function outcomeOf<Argument>(
   if (built === null || built.length === 0 || !isEnabled(outcome)) return outcome;
   // This marks the returned states as used.
   for (const state of everyStateIn(outcome)) State.sourceOfReturned(state);
+  if (built.every(State.isUsed)) return outcome;
   const dropped = built.filter((made) => !State.isUsed(made)).map((made) => ({ made, stack: null }));
-  if (dropped.length > 0) source.discarded = [...(source.discarded ?? []), ...dropped];
+  source.discarded = [...(source.discarded ?? []), ...dropped];
   return outcome;
 }

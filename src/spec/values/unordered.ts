@@ -92,7 +92,7 @@ function behind<T>(all: Unordered<T>): Unordered<T> {
 export class Unordered<T> extends Array<T> {
   readonly #origin: ItemOrigin;
   readonly #content: Content;
-  /** The items as a plain array if they are frozen, otherwise null. */
+  /** The items of a frozen set as a plain array, which no spec gets; otherwise null. */
   #plain: readonly T[] | null = null;
 
   /** Makes inherited methods such as `slice` return plain arrays. That is safe: the call itself notes an order read. */
@@ -223,7 +223,8 @@ export class Unordered<T> extends Array<T> {
     const ask: typeof step = getsPositions(step, 2, behind(this).#origin === "ordered")
       ? step
       : (value, item) => (step as (value: U, one: T) => U)(value, item);
-    if (given.length === 0) return items.reduce(ask as never) as unknown as U;
+    if (given.length === 0)
+      return items.reduce((value, item, at) => ask(value as never, item, at, this) as never) as never;
     const initial = given[0] as U;
     return items.reduce((value, item, at) => {
       const next = ask(value, item, at, this);
@@ -362,7 +363,8 @@ export class Unordered<T> extends Array<T> {
   /** Freezes a declared set. A spec may still change the arrays that it derives from the set. @internal */
   static freeze(all: Unordered<unknown>): void {
     Object.freeze(behind(all));
-    behind(all).#plain = Object.freeze([...Unordered.itemsOf(all)]);
+    // V8 has no fast `filter`, `map` or `some` for a frozen array.
+    behind(all).#plain = [...Unordered.itemsOf(all)];
   }
 
   /** Whether a value is a set of ids. @internal */

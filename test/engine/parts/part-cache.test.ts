@@ -27,3 +27,9 @@ test.each([1, 10, 60, 1000])(
     }
   },
 );
+
+test("null is found like any other value", () => {
+  const cache = new PartCache<null>(100);
+  cache.put(0, 7, null, 1);
+  expect(cache.get(0, 7)).toBeNull();
+});

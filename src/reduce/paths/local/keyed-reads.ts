@@ -111,7 +111,11 @@ export class KeyedReads {
   }
 
   /** Returns the fields that an assignment writes, with their values. */
-  #assigned(slot: number, value: unknown, source: ObservedSource): Iterable<[string | null, unknown]> {
+  #assigned(
+    slot: number,
+    value: unknown,
+    source: ObservedSource,
+  ): Iterable<readonly [string | null, unknown]> {
     const hasFields = this.#layout.storedAt(slot)?.[0]?.field.name !== null;
     return (
       source.changesOf(value, slot) ??

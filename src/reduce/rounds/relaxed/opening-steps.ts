@@ -45,7 +45,7 @@ export class OpeningSteps {
       );
     }
     if (restored !== NO_FIELDS) {
-      const values = new Map(this.#live.fieldsIn(one.record, restored));
+      const values = this.#live.fieldsIn(one.record, restored);
       const restoring = parts.operations.internChange(one.slot, one.record, values);
       addRenamings(restorings, restoring, this.#frame, (code, swap) =>
         parts.renameOperation(code, swap, swap.slots),

@@ -78,7 +78,7 @@ export class RenumberingContext {
     // The masks of fields mean the same only within one type of record.
     if (parts.member(ordinal, forgotten, 0) !== parts.member(ordinal, this.#firstRecord, 0))
       throw breaksRounds(`the values of ${clock.variable.name} do not all have the same fields`);
-    const raising = parts.operations.internChange(slot, forgotten, new Map([[this.roundField, LAGGING]]));
+    const raising = parts.operations.internChange(slot, forgotten, [[this.roundField, LAGGING]]);
     const raised = parts.operations.apply(raising, forgotten);
     if (clock.ofRecord(raised) !== LAGGING) throw noRoundField();
     return raised;
