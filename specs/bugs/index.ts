@@ -19,6 +19,8 @@ import crFig8 from "./cr-fig8.ts";
 import dq323 from "./dq-323.ts";
 import dq324 from "./dq-324.ts";
 import epaxos20 from "./epaxos-20.ts";
+import et551 from "./et-551.ts";
+import et558 from "./et-558.ts";
 import et716 from "./et-716.ts";
 import et828 from "./et-828.ts";
 import et5468 from "./et-5468.ts";
@@ -31,6 +33,8 @@ import hr308 from "./hr-308.ts";
 import hr398 from "./hr-398.ts";
 import hr483 from "./hr-483.ts";
 import hr697 from "./hr-697.ts";
+import hr733 from "./hr-733.ts";
+import hrReplicator from "./hr-replicator.ts";
 import kafka14617 from "./kafka-14617.ts";
 import mallory11 from "./mallory-11.ts";
 import microraft1 from "./microraft-1.ts";
@@ -117,6 +121,8 @@ const bugs: readonly PublishedBug[] = [
   et7280,
   et7331,
   et10998,
+  et551,
+  et558,
   cr320,
   camunda5356,
   camunda5360,
@@ -142,6 +148,8 @@ const bugs: readonly PublishedBug[] = [
   hr398,
   hr483,
   hr697,
+  hr733,
+  hrReplicator,
   hashicorp661,
   redislabs49,
   camunda10180,
