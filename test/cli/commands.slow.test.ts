@@ -22,6 +22,7 @@ test("init writes a project into a new directory, and says what comes next", { t
   specs/lock-service.ts                  an example spec: a lock that expires
   dscheck.config.ts                      the checks that dscheck ci runs
   README.md                              explains how to run and extend checks
+  .agents/skills/dscheck/SKILL.md        instructions for coding agents
   .github/workflows/dscheck.yml          runs dscheck ci in GitHub Actions
   .github/workflows/nightly-dscheck.yml  takes new random walks every night
   tsconfig.json                          TypeScript settings for your editor

@@ -153,6 +153,11 @@ export class DocumentProject {
     return this.#run([VITEST, "run", "--root", ".", "--testTimeout", "60000"]);
   }
 
+  /** Runs a command line of the document, without its `npx dscheck`. */
+  run(command: string): Ran {
+    return runSample(wordsOf(command), this.#scratch.directory, this.#sampling);
+  }
+
   /** The JSON report of a check. */
   check(words: readonly string[]): CheckReport {
     const environment = this.#sampling.hasSizes ? WITH_SIZES : {};

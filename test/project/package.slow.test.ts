@@ -120,7 +120,7 @@ afterAll(() => scratch.remove());
 test("the tarball holds the command, the specs, the documents and package.json, and nothing else", () => {
   const documents = ["ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md", "LICENSE", "README.md", "docs"];
   expect([...new Set(packed.map((file) => file.split("/")[0]))].sort()).toEqual(
-    [...documents, "bench", "bin", "dist", "examples", "package.json", "specs"].sort(),
+    [...documents, "SKILL.md", "bench", "bin", "dist", "examples", "package.json", "specs"].sort(),
   );
   expect(packed.filter((file) => file.startsWith("bin/")).sort()).toEqual(["bin/dscheck.js", "bin/java"]);
   expect(packed.filter((file) => file.startsWith("specs/") && !file.endsWith(".ts")).sort()).toEqual([

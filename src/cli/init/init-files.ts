@@ -1,11 +1,11 @@
 /** The files that `dscheck init` writes. If a file already exists, its `lacks` function says what is missing. */
 
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { jsonText } from "../../check/command-line/terminal.ts";
 import { type Dependency, manifestMistake, packed, textsIn, wrongDependency } from "./dependency.ts";
 import type { Location } from "./location.ts";
-import { readmePath, readmeText } from "./readme.ts";
+import { readmePath, readmeText, SKILL_PATH } from "./readme.ts";
 import type { Starter } from "./start.ts";
 import { nightlyPath, nightlyText, workflowLacks, workflowPath, workflowText } from "./workflow.ts";
 
@@ -78,6 +78,15 @@ export function initFiles(project: Project, dscheck: Dependency, start: Starter)
           : `does not list ${start.spec}, so dscheck ci does not check that spec`,
     },
     ...readmeFiles(project, start),
+    {
+      path: SKILL_PATH,
+      content: skillText,
+      what: "instructions for coding agents",
+      lacks: (present) =>
+        present.toString().replaceAll("\r", "") === skillText()
+          ? null
+          : "differs from this version's; to update the file, delete it and run dscheck init again",
+    },
     ...workflowFiles(project, start),
     {
       path: "tsconfig.json",
@@ -104,6 +113,10 @@ export function initFiles(project: Project, dscheck: Dependency, start: Starter)
       },
     },
   ];
+}
+
+function skillText(): string {
+  return readFileSync(new URL("../../../SKILL.md", import.meta.url), "utf8").replaceAll("\r", "");
 }
 
 /** A project that already has its workflow gets no nightly one, because it may have such a job, or want none. */

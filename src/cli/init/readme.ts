@@ -7,6 +7,8 @@ import { escaped } from "../../report/formats/markdown.ts";
 import type { Starter } from "./start.ts";
 import { WEAKER_LABEL } from "./workflow.ts";
 
+export const SKILL_PATH = ".agents/skills/dscheck/SKILL.md";
+
 /** A project's own README stays as it is, so the text then gets another file. */
 export function readmePath(directory: string): string {
   return existsSync(join(directory, "README.md")) ? "DSCHECK.md" : "README.md";
@@ -58,6 +60,6 @@ Do not lower a bound or remove a fault to get a pass.
 On GitHub, a pull request fails if it may weaken the checks, for example if they no longer catch a mistake. If that is intended, add
 the label \`${WEAKER_LABEL}\` to it. To test this before you push, run \`${run} dscheck ci --base main --fail-on-weaker\`.
 
-The full guide is node_modules/dscheck/docs/guides/CI.md.
+The full guide is node_modules/dscheck/docs/guides/CI.md. A coding agent should first read ${SKILL_PATH}.
 `;
 }

@@ -191,6 +191,18 @@ Next
   expect(readdirSync(at(".github/workflows"))).toEqual(["dscheck.yml"]);
 });
 
+test("the skill is the package's, and init says when a project's copy differs", () => {
+  const path = ".agents/skills/dscheck/SKILL.md";
+  const remark = (): string => init().stdout.replaceAll(/\s+/g, " ");
+  init();
+  expect(read(path)).toBe(readFileSync(join(ROOT, "SKILL.md"), "utf8"));
+  scratch.write(path, read(path).replaceAll("\n", "\r\n"));
+  expect(remark()).toContain(`${path} no change needed`);
+  scratch.write(path, "An older skill\n");
+  expect(remark()).toContain(`${path} differs from this version's`);
+  expect(read(path)).toBe("An older skill\n");
+});
+
 test.each([[[]], [["--pattern", "paper-raft"]], [["--pattern", "lease"]]])(
   "the README of %j explains each check, beside a project's own",
   (words) => {

@@ -6,6 +6,7 @@ export const WRITTEN = [
   "specs/lock-service.ts",
   "dscheck.config.ts",
   "README.md",
+  ".agents/skills/dscheck/SKILL.md",
   ".github/workflows/dscheck.yml",
   ".github/workflows/nightly-dscheck.yml",
   "tsconfig.json",
