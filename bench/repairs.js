@@ -5,7 +5,8 @@
  *
  * After the first simulation, each command is one that dscheck has printed. The benchmark only adds the repair, the
  * fourth server, the option `--reduce` without deadlocks, and a separate check of the violated lemma.
- * Each pass counts only if the same command fails without the repair.
+ * Each pass counts only if the same command fails without the repair. The check with rounds skips the lemma that shows the
+ * bug, and the unrepaired ra-637 passes it too. So that check is no evidence for a repair.
  */
 import { fileURLToPath } from "node:url";
 import { BenchError, measuredRun } from "./measured-run.js";

@@ -7,6 +7,13 @@
  * The bug finder runs alone, until its first failure or for `--work` steps. If a row that `--rerun` matches has found the
  * failure, the finder runs again without that row. The default matches all searches. `--without` leaves rows out of all
  * runs. All figures are counts, so they are the same on every machine. `--hard` takes the bugs that need more work.
+ *
+ * A run *needs* a row if the others miss the bug with twice the work. Some rows are needed only elsewhere: `five nodes: pairs`
+ * for the hard bug raft-kept-match, `fewer budgets` for the hard team-drop-log, `five nodes: cuts` to find raft-blind-3 with
+ * any seed, and `exact` for the coverage in the report.
+ *
+ * A new or deleted row gives the walks other seeds, and they find some deep bugs only with a lucky one. So compare the rows
+ * of one run, and not the totals of two versions.
  */
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

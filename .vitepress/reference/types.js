@@ -99,15 +99,35 @@ export function configBlocks(exports) {
     "`dscheck.config.ts` passes these fields to `defineConfig`. The [guide on CI](../guides/CI.md) has examples. " +
       "The last section has the options of `check` and `assertHolds`.",
     ...Object.entries(CONFIG_TYPES).flatMap(([type, heading]) => {
-      const found = exports.find(({ module, name }) => module === "dscheck" && name === type);
-      if (found === undefined) throw new Error(`dscheck does not export ${type}; correct CONFIG_TYPES`);
-      return [
-        `## ${heading}`,
-        `The type is ${code(type)}.`,
-        table(["field", "type", "meaning"], found.fields.toSorted()),
-      ];
+      const shared = type === "CheckOptions" ? fieldsOf(exports, "CheckConfig") : [];
+      const rows = withoutRepeats(fieldsOf(exports, type), shared);
+      return [`## ${heading}`, `The type is ${code(type)}.`, table(["field", "type", "meaning"], rows)];
     }),
   ];
+}
+
+/**
+ * @param {Export[]} exports
+ * @param {string} type
+ * @returns {string[][]}
+ */
+function fieldsOf(exports, type) {
+  const found = exports.find(({ module, name }) => module === "dscheck" && name === type);
+  if (found === undefined) throw new Error(`dscheck does not export ${type}; correct CONFIG_TYPES`);
+  return found.fields.toSorted();
+}
+
+/**
+ * Replaces the rows that the table of a check has too by one row with their names.
+ * @param {string[][]} rows
+ * @param {string[][]} ofCheck
+ * @returns {string[][]}
+ */
+function withoutRepeats(rows, ofCheck) {
+  const repeated = rows.filter((row) => ofCheck.some((other) => other.join() === row.join()));
+  if (repeated.length === 0) return rows;
+  const names = repeated.map(([name]) => name).join(", ");
+  return [...rows.filter((row) => !repeated.includes(row)), [names, "", "As in [a check](#a-check)."]];
 }
 
 /**
@@ -117,14 +137,20 @@ export function configBlocks(exports) {
 export function exportBlocks(exports) {
   const sortedIn = (/** @type {string} */ file) =>
     exports.filter(({ module }) => module === file).sort((a, b) => a.name.localeCompare(b.name, "en"));
+  const { values = [], types = [] } = Object.groupBy(sortedIn("dscheck"), ({ isValue }) =>
+    isValue ? "values" : "types",
+  );
   const files = [...new Set(exports.map(({ module }) => module))].filter((module) => module !== "dscheck");
   return [
     "Later releases keep these exports. The [reference](../language/REFERENCE.md) explains how to write a spec with them.",
     "## Exports of dscheck",
     table(
       ["export", "meaning"],
-      sortedIn("dscheck").map((one) => [nameOf(one), prose(one.comment.split("\n\n")[0])]),
+      values.map((one) => [nameOf(one), prose(one.comment.split("\n\n")[0])]),
     ),
+    "## Types of dscheck",
+    "Your editor shows the meaning and the fields of each type:",
+    `${types.map(({ name }) => code(name)).join(", ")}.`,
     "## Exports of the packaged specs",
     'Import a file by its path in the package, such as `"dscheck/specs/raft/define.ts"`. ' +
       "The [specs that you can run](../../specs/README.md) also keep their default exports and their parameters. " +

@@ -144,7 +144,7 @@ export class DocumentProject {
     };
     this.write(
       "tsconfig.json",
-      JSON.stringify({ compilerOptions: options, include: ["*.ts", "specs/*.ts"] }),
+      JSON.stringify({ compilerOptions: options, include: ["*.ts", "specs/*.ts", "examples/*.ts"] }),
     );
     return this.#run([...COMPILER, "-p", "."]).output;
   }
@@ -155,7 +155,12 @@ export class DocumentProject {
 
   /** Runs a command line of the document, without its `npx dscheck`. */
   run(command: string): Ran {
-    return runSample(wordsOf(command), this.#scratch.directory, this.#sampling);
+    const words = wordsOf(command);
+    return runSample(
+      words,
+      words[0] === "ci" ? this.#directoryFor("ci") : this.#scratch.directory,
+      this.#sampling,
+    );
   }
 
   /** The JSON report of a check. */

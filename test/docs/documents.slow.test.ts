@@ -53,8 +53,6 @@ describe.each(
   test("its commands print what it says, and its tables are those of the specs", {
     timeout: SEARCHES_MS,
   }, async () => {
-    const gate = /--pattern ([\w-]+)` creates.*?delete `(.*?)`/s.exec(text);
-    if (gate !== null) project.initWithout(gate[1]!, gate[2]!);
     await expect(withPatterns(project.withOutput(text))).toMatchFileSnapshot(file);
   });
 
@@ -117,9 +115,26 @@ test("the spec in README.md holds once its votes are persistent", ({ onTestFinis
     hasSizes: true,
   });
   onTestFinished(() => project.remove());
-  const { exitCode, sizes } = project.check(["election.ts", "--workers", "1"]);
+  const { exitCode, sizes } = project.check(["examples/election.ts", "--workers", "1"]);
   expect(exitCode).toBe(0);
   expect(sizes).toContainEqual(expect.objectContaining({ label: "restart=any", outcome: "holds" }));
+});
+
+test("the spec in README.md is the file that it names", () => {
+  const spec = readFileSync(join(ROOT, "examples/election.ts"), "utf8");
+  expect(pages[0]!.text).toContain(`file=examples/election.ts\n${spec}\`\`\``);
+});
+
+test("the project of README.md fails after its edit", { tags: "costly", timeout: SEARCHES_MS }, ({
+  onTestFinished,
+}) => {
+  const steps = /--pattern ([\w-]+)` creates.*?delete `(.*?)`.*?`npx dscheck (.*?)` then reports `(.*?)`/s;
+  const [, pattern, deleted, command, verdict] = steps.exec(pages[0]!.text)!;
+  const project = new DocumentProject("", { hasSizes: true });
+  onTestFinished(() => project.remove());
+  project.initWithout(pattern!, deleted!);
+  const { code, stdout } = project.run(command!);
+  expect([code, stdout]).toEqual([1, expect.stringContaining(verdict!)]);
 });
 
 test("the driver in REAL-CODE.md is the one that its commands run", () => {

@@ -23,7 +23,7 @@ test.for(OFFERS)("the page of $command names the bugs that it misses, and their 
 });
 
 test.for([
-  ["README.md", /^\$ npx dscheck (.* --nodes 5.*)/gm],
+  ["README.md", /`npx dscheck ([^`]* --nodes 5[^`]*)/g],
   ["specs/README.md", /^\|[^|]+\| `(specs\/[^`]+)`/gm],
   ["docs/protocols/RAFT.md", /^npx dscheck ([^#\n]+)/gm],
   ["docs/protocols/ZAB.md", /^npx dscheck ([^#\n]+)/gm],

@@ -6,6 +6,7 @@ import { siteOf } from "../../.vitepress/pages.js";
 import { referencePages, shippedPages } from "../../.vitepress/reference/index.js";
 import { prose, table } from "../../.vitepress/reference/markdown.js";
 import { REFERENCE_TITLES } from "../../.vitepress/reference/titles.js";
+import { readExports } from "../../.vitepress/reference/types.js";
 import { OPTIONS } from "../../src/check/command-line/arguments.ts";
 import { COMMANDS } from "../../src/check/options/option-table.ts";
 import { ROOT } from "../cli/binary.ts";
@@ -58,8 +59,14 @@ test("each field of the configuration has a meaning", () => {
   expect(textOf("CONFIGURATION").match(/^.*(\||\*\*) +\|$/gm)).toBeNull();
 });
 
+test("each type of the package has a meaning for the editor", () => {
+  const types = readExports([]).filter(({ isValue }) => !isValue);
+  expect(types.length).toBeGreaterThan(50);
+  expect(types.filter(({ comment }) => comment === "").map(({ name }) => name)).toEqual([]);
+});
+
 test("the exports are those of the package and its specs", () => {
-  const values = namesIn("EXPORTS", "Exports of dscheck").filter((name) => name !== "type");
+  const values = namesIn("EXPORTS", "Exports of dscheck");
   expect(values.sort()).toEqual(Object.keys(createRequire(import.meta.url)("../../dist/index.js")).sort());
   expect(textOf("EXPORTS")).toMatch(/specs\/raft\/library\.ts.*`fullRaftParameters`/);
   expect(textOf("EXPORTS")).not.toMatch(/specs\/(?:bugs|manifest|raft\/cluster)\//);

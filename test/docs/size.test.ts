@@ -7,14 +7,22 @@ import { PAGES } from "./pages.ts";
 /** The internals are for maintainers, and the reference has lists for look-up. */
 const userPages = PAGES.filter((page) => !/^docs\/(?:internals|reference)\//.test(page));
 
+/** Counts as wc does. */
+function wordCount(pages: readonly string[]): number {
+  return pages.flatMap((page) => readText(ROOT, page).match(/\S+/g) ?? []).length;
+}
+
 test("the manual has at most 32 pages", () => {
   expect(userPages).toContain("docs/commands/CLI.md");
   expect(userPages.length).toBeLessThanOrEqual(32);
 });
 
-test("the manual has at most 42,000 words, as wc counts them", () => {
-  const words = userPages.flatMap((page) => readText(ROOT, page).match(/\S+/g) ?? []);
-  expect(words.length).toBeLessThanOrEqual(42_000);
+test("the manual has at most 42,000 words", () => {
+  expect(wordCount(userPages)).toBeLessThanOrEqual(42_000);
+});
+
+test("all pages, with the reference and the internals, have at most 92,000 words", () => {
+  expect(wordCount(PAGES)).toBeLessThanOrEqual(92_000);
 });
 
 test("README.md has at most 100 lines", () => {

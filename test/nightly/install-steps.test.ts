@@ -15,7 +15,7 @@ const textOf = (name: string): string => readFileSync(join(ROOT, name), "utf8");
 const { vitest } = JSON.parse(textOf("package.json")).devDependencies;
 const [section] = /^## Install without.*?^## /ms.exec(textOf("docs/guides/INSTALL.md"))!;
 const STEPS = [...section.matchAll(/```sh\n(.*?)```/gs)].map(([, steps]) => steps);
-const [, ELECTION] = /```ts file=election.ts\n(.*?)```/s.exec(textOf("README.md"))!;
+const ELECTION = textOf("examples/election.ts");
 
 const TESTS = `import { assertHolds } from "dscheck";
 import { test } from "vitest";

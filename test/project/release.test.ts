@@ -47,12 +47,12 @@ test("each of the changelog's two releases opens with at most five highlights, a
   }
 });
 
-test("the changelog has the steps from the last release, and INSTALL.md today's engine number", () => {
+test("the changelog has the steps from the last release, and the manual today's engine number", () => {
   const [last] = FROZEN_VERSIONS.filter((version) => /^[\d.]+$/.test(version)).sort((a, b) =>
     b.localeCompare(a, "en", { numeric: true }),
   );
   expect(readFileSync(join(ROOT, "CHANGELOG.md"), "utf8")).toContain(`Each row is one break since ${last}.`);
-  const page = readFileSync(join(ROOT, "docs/guides/INSTALL.md"), "utf8");
+  const page = readFileSync(join(ROOT, "docs/commands/LONG-SEARCHES.md"), "utf8");
   expect(/\*engine number\*, which is now (\d+)/.exec(page)?.[1]).toBe(String(ENGINE));
 });
 

@@ -3,7 +3,6 @@ import { spawnSync } from "node:child_process";
 import { copyFileSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { expectReadmeOutput } from "./readme.ts";
 import { DSCHECK, foreignFolder, Terminal } from "./terminal.ts";
 
 const folder = foreignFolder();
@@ -33,7 +32,8 @@ test("the gate of that second project passes", () => {
 test("the gate of Raft fails after the README's mistake, saved with CRLF", () => {
   const spec = join(project.directory, "specs/raft.ts");
   writeFileSync(spec, readFileSync(spec, "utf8").replace(" && isUpToDate", "").replaceAll("\n", "\r\n"));
-  expectReadmeOutput("ci --fail-fast", project.run("npx dscheck ci --fail-fast", 1).stdout);
+  const { stdout } = project.run("npx dscheck ci --fail-fast", 1);
+  expect(stdout).toContain("VIOLATED: invariant LeaderCompleteness");
 });
 
 test("the compiler reports a type error", () => {

@@ -1,4 +1,4 @@
-/** The README's samples. test/docs/documents.slow.test.ts keeps them equal to the output on Linux. */
+/** The manual's samples. test/docs/documents.slow.test.ts keeps them equal to the output on Linux. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
@@ -11,8 +11,8 @@ export function wordsFor(spec: string, page: string): string {
   return (line ?? expect.fail(`${page} has no command for ${spec}`)).replace("npx dscheck ", "");
 }
 
-/** Expects every line that the README, or another page, shows for `npx dscheck WORDS`. */
-export function expectReadmeOutput(words: string, stdout: string, page = "README.md"): void {
+/** Expects every line that a page shows for `npx dscheck WORDS`. */
+export function expectReadmeOutput(words: string, stdout: string, page: string): void {
   const [, rest] = readFileSync(join(ROOT, page), "utf8").split(`\n$ npx dscheck ${words}\n`);
   expect(rest, `the sample of ${words} in ${page}`).toBeDefined();
   const shown = rest.slice(0, rest.indexOf("\n```")).split("\n");

@@ -26,7 +26,7 @@ export const USAGES = {
   reproduce: ["reproduce <bug>", "show a trace of a known bug or pattern, and check any repair"],
   mutate: ["mutate <spec>", "make small changes to a spec, and list the changes that cause no failure"],
   explore: ["explore <spec>", "step through a spec interactively in the browser"],
-  spark: ["spark <spec>", "check a spec on an Apache Spark cluster (see docs/commands/SPARK.md)"],
+  spark: ["spark <spec>", "check a spec on an Apache Spark cluster (see docs/commands/LONG-SEARCHES.md)"],
   repl: ["repl <spec>", "step through a spec, or continue a trace, interactively in the terminal"],
   tlc: ["tlc <spec>", "check a TLA+ spec with TLC's options and exit codes"],
 } as const;
@@ -210,11 +210,11 @@ export const OPTION_TABLE = {
   },
   skipIdle: {
     of: ["check"],
-    help: "skip losses, and deliveries that change nothing, if no property can depend on them; deadlocks are checked in a smaller size",
+    help: "skip losses, and deliveries that change nothing, if no property can depend on them; deadlocks are checked in a smaller size, and a temporal property needs all steps",
   },
   reduce: {
     of: ["check", "diff", "reproduce"],
-    help: "store sets of states, which is faster with many nodes; deadlocks and temporal properties are checked in a smaller size, and a trace need not be shortest",
+    help: "store sets of states, which is faster with many nodes; deadlocks and temporal properties are checked in a smaller size, and a trace need not be shortest. --max-states then counts sets, --coverage says only whether an action was taken, and some workers may stay idle",
     helpOf: withMaxNodes("search sets of states; checks no deadlock and no temporal property"),
   },
   simulate: {
@@ -387,7 +387,7 @@ const COMMAND_OPTIONS = {
     of: ["check"],
     help: "for each property, find the smallest combinations of faults that violate it; --faults gives the maximum number of each fault",
   },
-  watch: { of: ["check"], help: "check again whenever the spec is saved" },
+  watch: { of: ["check"], help: "check again whenever the spec or an import is saved, but not a data file" },
   dumpGraph: {
     of: ["check"],
     value: "FILE",

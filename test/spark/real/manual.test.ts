@@ -1,4 +1,4 @@
-/** The first sample of SPARK.md. The other tests of the manual cannot run it, because it needs Spark. */
+/** The sample of Spark in LONG-SEARCHES.md. The other tests of the manual cannot run it, because it needs Spark. */
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -9,7 +9,7 @@ const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
 test("the command prints what the manual shows", () => {
-  const page = readFileSync(join(ROOT, "docs/commands/SPARK.md"), "utf8");
+  const page = readFileSync(join(ROOT, "docs/commands/LONG-SEARCHES.md"), "utf8");
   const [, line, shown] = /^npx dscheck (.*)\n```\n\n```text\n([^`]*)```/m.exec(page)!;
   const words = line!.split(" ").map((word) => word.replaceAll("'", "").replace("$PWD", scratch.directory));
   const { status, stdout, stderr } = spawnSync(process.execPath, [BINARY, ...words], {

@@ -5,8 +5,6 @@ export type Compatibility = Works | Incompatibility;
 
 export interface Works {
   readonly works: true;
-  /** The manual prints this text about the limit. */
-  readonly limit?: string;
 }
 
 export interface Incompatibility {
@@ -39,10 +37,6 @@ const WORKS: Works = { works: true };
 
 export function works<Name extends Feature>(...names: Name[]): Record<Name, Works> {
   return all(WORKS, ...names);
-}
-
-export function worksWithLimit(limit: string): Works {
-  return { works: true, limit };
 }
 
 export function all<Same extends Compatibility, Name extends Feature>(

@@ -3,8 +3,8 @@
  * model. The type demands all cells, so a new feature does not compile until each row has decided on it. A row lists its
  * refusals first, in the order in which they are tried; the compiler then also finds a feature that is listed twice.
  *
- * The refusals (refuse.ts), the `Next` commands, the fields of a configuration and a table in docs/reference/COMBINATIONS.md come from this
- * table. It omits what depends on one spec's names, such as an unknown `--property`; see check/options/options-for-spec.ts.
+ * The refusals (refuse.ts), the `Next` commands and the fields of a configuration come from this table.
+ * It omits what depends on one spec's names, such as an unknown `--property`; see check/options/options-for-spec.ts.
  */
 import {
   all,
@@ -13,7 +13,6 @@ import {
   type Incompatibility,
   type Works,
   works,
-  worksWithLimit,
 } from "./cells.ts";
 import type { ColumnOf, Feature, Option, RunMode } from "./features.ts";
 import * as why from "./reasons.ts";
@@ -26,7 +25,7 @@ const check = {
   expect: why.nothingFoundNeedsSimulate,
   ...all(why.needsSimulate, "vary", "repeat"),
   ...all(why.needsSimulate, "requireProgress", "known", "walks"),
-  ordered: worksWithLimit("the search has one worker and no audit, whatever `--workers` and `--audit` say"),
+  ...works("ordered"),
   ...works("oneModel", "nodes", "set", "faults", "config", "library", "refines", "map", "seed"),
   ...works("messageFields"),
   ...works(...SELECTING, "deadlock", "continue", "types", "strict", "allowNotes"),
@@ -42,7 +41,7 @@ const checkpoint = {
   ...all(why.needsRefusedMode, "requireProgress", "known", "walks"),
   ordered: why.orderIsNotSaved,
   scriptFiles: why.filesMayChange,
-  maxDepth: worksWithLimit("a search that reaches this depth keeps no checkpoint"),
+  ...works("maxDepth"),
   ...works("oneModel", "nodes", "set", "faults", "config", "library", "refines", "map", "seed"),
   ...works("messageFields"),
   ...works(...SELECTING, "deadlock", "continue", "expect", "types", "strict", "allowNotes"),
@@ -61,8 +60,7 @@ const disk = {
   ordered: why.orderIsNotSaved,
   ...all(why.viewNotOnDisk, "view", "level"),
   trustView: why.appliesRefusedView,
-  maxDepth: worksWithLimit("a search that reaches this depth keeps no checkpoint"),
-  scriptFiles: worksWithLimit("the search cannot be resumed"),
+  ...works("maxDepth", "scriptFiles"),
   ...works("oneModel", "nodes", "set", "faults", "config", "library", "refines", "map", "seed"),
   ...works("messageFields"),
   ...works(...SELECTING, "deadlock", "continue", "expect", "types", "strict", "allowNotes"),
@@ -76,8 +74,7 @@ const simulate = {
   ...all(why.walksSaveNothing, "checkpoint", "disk"),
   ...all(why.needsRefusedMode, "checkpointMinutes", "resume"),
   asksMode: why.modeIsBreadthFirst,
-  ordered: worksWithLimit("no walk is taken"),
-  temporal: worksWithLimit("walks do not check it in TLA+ or on a real library"),
+  ...works("ordered", "temporal"),
   ...works(
     "oneModel",
     "nodes",
@@ -118,7 +115,7 @@ const skipIdle = {
     "noBehaviour",
     "tlaFiles",
   ),
-  temporal: worksWithLimit("the search takes all steps"),
+  ...works("temporal"),
   ...works("checkpoint", "disk"),
   ...works("oneModel", "nodes", "set", "faults", "refines", "map"),
   ...works(...SELECTING, "continue", "types", "strict", "allowNotes"),
@@ -149,16 +146,7 @@ const reduce = {
     "noBehaviour",
     "tlaFiles",
   ),
-  temporal: worksWithLimit(
-    "the ordinary search runs if the check names the property; otherwise a smaller size may cover it",
-  ),
-  driver: worksWithLimit("the ordinary search runs"),
-  maxStates: worksWithLimit("the limit counts sets of states, or local states in a search by paths"),
-  workers: worksWithLimit(
-    "only a search by paths uses all workers; a search of sets has one, or up to two with any number of rounds",
-  ),
-  split: worksWithLimit("the option matters only if the ordinary search runs"),
-  coverage: worksWithLimit("the table says only whether each action was taken"),
+  ...works("temporal", "driver", "maxStates", "workers", "split", "coverage"),
   ...works("oneModel", "nodes", "set", "faults", "refines", "map"),
   ...works(...SELECTING, "continue", "types", "strict", "allowNotes"),
   ...works("symmetry", "audit", "maxSeconds", "maxMemory"),
@@ -169,7 +157,7 @@ const reduce = {
 const dumpGraph = {
   ...all(why.graphHasEveryStep, "skipIdle", "reduce"),
   resume: why.notOfResume,
-  ordered: worksWithLimit("no graph is written if a step reads the statistics or registers of the search"),
+  ...works("ordered"),
   ...works("checkpoint", "disk", "simulate"),
   ...works(
     "oneModel",
@@ -214,7 +202,7 @@ const minimalFaults = {
     "noBehaviour",
     "tlaFiles",
   ),
-  continue: worksWithLimit("the searches always continue"),
+  ...works("continue"),
   ...works("dumpGraph"),
   ...works("oneModel", "nodes", "set", "faults", "refines", "map"),
   ...works(...SELECTING, "deadlock", "types", "strict", "allowNotes"),
@@ -266,7 +254,7 @@ const tlcDump = {
   ...all(why.asInTlc, "simulate", "skipIdle", "reduce", "minimalFaults", "watch", "seed", "vary", "repeat"),
   ...all(why.asInTlc, "requireProgress", "known", "walks", "messageFields"),
   ...all(why.asInTlc, "faults", "refines", "map", "types", "scriptFiles", "driver"),
-  ...all(worksWithLimit("the search has one worker and no audit"), "workers", "audit"),
+  ...works("workers", "audit"),
   ...works("dumpGraph", "tlc"),
   ...works("oneModel", "nodes", "set", "config", "library"),
   ...works(...SELECTING, "deadlock", "continue", "expect", "strict", "allowNotes"),
