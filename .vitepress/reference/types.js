@@ -142,14 +142,14 @@ export function exportBlocks(exports) {
   );
   const files = [...new Set(exports.map(({ module }) => module))].filter((module) => module !== "dscheck");
   return [
-    "Later releases keep these exports. The [reference](../language/REFERENCE.md) explains how to write a spec with them.",
+    "Later releases keep these exports. The [reference](../language/REFERENCE.md) explains how to write a spec with them, " +
+      "and your editor shows the whole comment of each.",
     "## Exports of dscheck",
     table(
       ["export", "meaning"],
-      values.map((one) => [nameOf(one), prose(one.comment.split("\n\n")[0])]),
+      values.map((one) => [nameOf(one), prose(one.comment.split(/(?<=\.)\s/)[0])]),
     ),
     "## Types of dscheck",
-    "Your editor shows the meaning and the fields of each type:",
     `${types.map(({ name }) => code(name)).join(", ")}.`,
     "## Exports of the packaged specs",
     'Import a file by its path in the package, such as `"dscheck/specs/raft/define.ts"`. ' +

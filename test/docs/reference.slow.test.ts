@@ -34,7 +34,7 @@ const ROWS = 'const rows = m.budget("rows", 1);';
 /** The spec that the examples before the recipes go on in, up to the end of its model. */
 const [, BASE, BASE_END] =
   /^```ts file=ask-and-vote\.ts\n(?:import .*\n)+([\s\S]*?)(^ {2}\},\n\}\);\n)```$/m.exec(text)!;
-/** The tables of habits and of networks are measured on this spec. */
+/** The table of habits is measured on this spec. */
 const [, CONSENSUS] = /^```ts file=specs\/consensus\.ts\n([\s\S]*?)^```$/m.exec(
   readFileSync(join(ROOT, "docs/tutorial/DESIGN.md"), "utf8"),
 )!;
@@ -186,15 +186,10 @@ function withSignatures(whole: string): string {
 
 /** The document with the states that habits and kinds of networks cost. */
 function withCosts(whole: string): string {
-  return whole
-    .replaceAll(/^(\| `([\w-]+)` \|.*\| )[\d,]+ \|$/gm, (_, before: string, kind: string) => {
-      const edits: Edit[] = kind === "bag" ? [NO_IGNORE] : [NO_IGNORE, ['"bag"', `"${kind}"`]];
-      return `${before}${statesOfConsensus(edits)} |`;
-    })
-    .replaceAll(/^(\| ([^|\n]+) \|[^|\n]*\| )[\d,]+ \|$/gm, (_, before: string, habit: string) => {
-      expect(Object.keys(HABITS)).toContain(habit);
-      return `${before}${statesOfConsensus(HABITS[habit]!)} |`;
-    });
+  return whole.replaceAll(/^(\| ([^|\n]+) \|[^|\n]*\| )[\d,]+ \|$/gm, (_, before: string, habit: string) => {
+    expect(Object.keys(HABITS)).toContain(habit);
+    return `${before}${statesOfConsensus(HABITS[habit]!)} |`;
+  });
 }
 
 /** Returns the number of distinct states of consensus.ts after the edits, as the documents print it. */

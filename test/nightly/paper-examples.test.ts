@@ -1,3 +1,4 @@
+/** The commands in the headers of examples/paper. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";

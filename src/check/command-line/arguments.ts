@@ -130,7 +130,7 @@ const OTHER_FLAGS: Readonly<Record<string, Flag & { readonly of: readonly Exclud
   master: {
     of: ["spark"],
     value: "URL",
-    help: "the URL that you would give to spark-submit --master; to use a observationLog's Spark session, give session:SOCKET",
+    help: "the URL that you would give to spark-submit --master; to use a notebook's Spark session, give session:SOCKET",
   },
   storage: {
     of: ["spark"],
