@@ -147,6 +147,10 @@ describe("its examples", () => {
     expect(idle.map(([name]) => name)).toEqual([]);
   });
 
+  test("of parameters is a spec that passes", () => {
+    expect(project.check(["parameters.ts"])).toMatchObject({ exitCode: 0, verdict: "holds-within" });
+  });
+
   test("of tests pass", { tags: "costly" }, () => {
     const { status, output } = project.test();
     expect(status, output).toBe(0);
