@@ -46,7 +46,8 @@ function writeManifest(fields: object = {}): void {
 beforeEach(() => writeManifest());
 beforeAll(() => {
   install(ROOT, once.directory);
-  cpSync(join(ROOT, "examples/paper"), join(INSTALLED, "examples/paper"), { recursive: true });
+  for (const name of ["examples/paper", "SKILL.md"])
+    cpSync(join(ROOT, name), join(INSTALLED, name), { recursive: true });
   const pack = ran(ROOT, "npm", "pack", "--ignore-scripts", "--pack-destination", once.directory);
   expect(pack.code, pack.stderr).toBe(0);
   chmodSync(
