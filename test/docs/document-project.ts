@@ -144,13 +144,23 @@ export class DocumentProject {
     };
     this.write(
       "tsconfig.json",
-      JSON.stringify({ compilerOptions: options, include: ["*.ts", "specs/*.ts"] }),
+      JSON.stringify({ compilerOptions: options, include: ["*.ts", "specs/*.ts", "examples/*.ts"] }),
     );
     return this.#run([...COMPILER, "-p", "."]).output;
   }
 
   test(): { readonly status: number | null; readonly output: string } {
     return this.#run([VITEST, "run", "--root", ".", "--testTimeout", "60000"]);
+  }
+
+  /** Runs a command line of the document, without its `npx dscheck`. */
+  run(command: string): Ran {
+    const words = wordsOf(command);
+    return runSample(
+      words,
+      words[0] === "ci" ? this.#directoryFor("ci") : this.#scratch.directory,
+      this.#sampling,
+    );
   }
 
   /** The JSON report of a check. */

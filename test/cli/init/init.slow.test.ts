@@ -46,7 +46,8 @@ function writeManifest(fields: object = {}): void {
 beforeEach(() => writeManifest());
 beforeAll(() => {
   install(ROOT, once.directory);
-  cpSync(join(ROOT, "examples/paper"), join(INSTALLED, "examples/paper"), { recursive: true });
+  for (const name of ["examples/paper", "SKILL.md"])
+    cpSync(join(ROOT, name), join(INSTALLED, name), { recursive: true });
   const pack = ran(ROOT, "npm", "pack", "--ignore-scripts", "--pack-destination", once.directory);
   expect(pack.code, pack.stderr).toBe(0);
   chmodSync(
@@ -189,6 +190,18 @@ Next
   expect(existsSync(at("README.md"))).toBe(false);
   // This configuration has no simulation.
   expect(readdirSync(at(".github/workflows"))).toEqual(["dscheck.yml"]);
+});
+
+test("the skill is the package's, and init says when a project's copy differs", () => {
+  const path = ".agents/skills/dscheck/SKILL.md";
+  const remark = (): string => init().stdout.replaceAll(/\s+/g, " ");
+  init();
+  expect(read(path)).toBe(readFileSync(join(ROOT, "SKILL.md"), "utf8"));
+  scratch.write(path, read(path).replaceAll("\n", "\r\n"));
+  expect(remark()).toContain(`${path} no change needed`);
+  scratch.write(path, "An older skill\n");
+  expect(remark()).toContain(`${path} differs from this version's`);
+  expect(read(path)).toBe("An older skill\n");
 });
 
 test.each([[[]], [["--pattern", "paper-raft"]], [["--pattern", "lease"]]])(
