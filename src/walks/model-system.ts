@@ -112,7 +112,9 @@ export class ModelSystem extends ModelSteps implements WalkedSystem<Ids> {
       if (from[slot] !== to[slot]) changed[slot >>> 5] |= 1 << slot;
     const affected = this.checksAffected(from, to);
     for (const check of this.#checks) {
-      if (check.kind === "invariant" && (affected & check.bit) === 0) continue;
+      // An invariant was true in `from`. A goal was false there, unless it has been reached.
+      if ((check.kind === "invariant" || check.kind === "reachable") && (affected & check.bit) === 0)
+        continue;
       const fails =
         check.kind === "step"
           ? findings.evaluateStep(check, action, from, to) !== 0
