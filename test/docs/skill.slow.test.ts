@@ -67,9 +67,7 @@ test("the skill's repair holds, and passes the steps after a pass", { timeout: 4
   expect(sizes).toContainEqual(expect.objectContaining({ outcome: "nothing-found" }));
   expect(commandsIn("After a pass").map((command) => project.run(command).code)).toEqual([0, 152]);
 
-  const [, check, scenarios] = /add `(.*?)` to `checks`.*?`(scenarios: .*?)`/.exec(section("After a pass"))!;
-  const config = `defineConfig({ checks: [${check}], ${scenarios} })`;
-  project.write("dscheck.config.ts", `import { defineConfig } from "dscheck";\nexport default ${config};`);
+  project.write("dscheck.config.ts", /```ts\n(.*?)```/s.exec(section("After a pass"))![1]!);
   const { code, stdout, stderr } = project.run("ci");
   expect(code, stdout + stderr).toBe(0);
   expect(stdout).toContain("older-copy.yaml");
