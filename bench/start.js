@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * Compares the CPU time of two small checks with that in another built tree: node bench/start.js DIRECTORY [PAIRS].
+ * Compares the CPU time of three small checks with that in another built tree: node bench/start.js DIRECTORY [PAIRS].
  * The checks print text, as for a user, because only a text report has the advice after a pass. The two runs of a pair follow
  * each other, in alternating order, because a machine's speed varies. Then it compares the wall time of a second
  * `check()` in one process.
@@ -17,6 +17,7 @@ const ROOT = fileURLToPath(new URL("../", import.meta.url));
 
 /** @type {readonly Check[]} */
 const CHECKS = [
+  { spec: "examples/tla/Lock.tla", exitCode: 12 },
   { spec: "specs/first/lock-service.ts", exitCode: 13 },
   { spec: "specs/zab.ts", exitCode: 0 },
 ];

@@ -2,15 +2,40 @@
 import { globSync, readFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 
-/** The modules that specs import, that bin/dscheck.js and examples/drivers load, and that a Spark cluster starts. */
+/** The modules that specs import, that bin/dscheck.js, its tests and examples/drivers load, and that a Spark cluster starts. */
 const NAMED_OUTSIDE = [
   "index.ts",
   "spec/immutable.ts",
   "sanitizer/runtime/index.ts",
-  "base/os/thread-pool.ts",
+  "cli/start.ts",
   "cli/main.ts",
   "cli/bugs/driver-build.ts",
   "spark/expanding-program.ts",
+];
+
+/**
+ * The entry points and the lazy imports that most checks load; script-files.js makes them quick to load. A thread that needs
+ * one module of a row usually needs the others too.
+ */
+export const COMMON = [
+  // Each thread loads these chunks before it can use cached bytecode.
+  ["search/threads/thread-main.ts"],
+  [
+    "cli/main.ts",
+    "check/command-line/arguments.ts",
+    "cli/check/property-lists.ts",
+    "cli/check/check-command.ts",
+    "report/formats/kinds.ts",
+    "report/text/text.ts",
+  ],
+  ["cli/tlc/tlc-command.ts"],
+  ["check/run/process-program.ts"],
+  ["check/sizes/schedule.ts"],
+  ["check/load/tla-bundle.ts"],
+  ["search/threads/host.ts"],
+  ["worker-thread.ts", "check/prepare/prepare.ts"],
+  ["index.ts", "sanitizer/runtime/index.ts", "spec/immutable.ts"],
+  ["tla/spec.ts"],
 ];
 
 /** All other entry points are named by a URL relative to the module that starts them or passes them to a thread. */

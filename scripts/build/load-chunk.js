@@ -13,7 +13,7 @@ if (Number.parseInt(process.versions.node, 10) < 26)
 // An `import` of a built-in module would also load all its lazy parts.
 export const builtIn = process.getBuiltinModule;
 
-const { readFile, readFileSync } = builtIn("node:fs");
+const { access, readFileSync } = builtIn("node:fs");
 const { fileURLToPath, pathToFileURL } = builtIn("node:url");
 const { promisify } = builtIn("node:util");
 const { compileFunction, Script } = builtIn("node:vm");
@@ -28,14 +28,17 @@ export const build = "HASH OF THE BUILD";
 let compile = (text, url) => new Script(text, { filename: url });
 
 /**
- * Replaces the function that compiles a chunk, by one that caches bytecode.
+ * Replaces the function that compiles a file of chunks, by one that caches bytecode.
  * @param {typeof compile} other
  */
 export function compileWith(other) {
   compile = other;
 }
 
-/** The exports of the chunks that have run, by file name. */
+/** For each file that has been read, an object with the functions of its chunks. */
+const files = new Map();
+
+/** The exports of the chunks that have run, by their names. */
 const chunks = new Map();
 
 /** The exports of packages, by specifier. A chunk cannot wait for a package, so its importer adds them first. */
@@ -43,24 +46,26 @@ export const packages = new Map();
 
 /**
  * Replaces a static import of a chunk.
+ * @param {string} file
  * @param {string} name
  */
-export function load(name) {
-  return chunks.get(name) ?? run(name, readFileSync(DIRECTORY + name, "utf8"));
+export function load(file, name) {
+  return chunks.get(name) ?? run(file, name);
 }
 
 /**
  * Replaces `import()` of a chunk. `specifiers` names the packages that the chunk imports, directly or not.
+ * @param {string} file
  * @param {string} name
  * @param {readonly string[]} specifiers
  */
-export async function loadLazily(name, specifiers) {
+export async function loadLazily(file, name, specifiers) {
   if (chunks.has(name)) return chunks.get(name);
   for (const specifier of specifiers)
     if (!packages.has(specifier)) packages.set(specifier, await import(specifier));
   // As during an `import()`, the event loop can handle signals, messages and timers meanwhile.
-  const text = await promisify(readFile)(DIRECTORY + name, "utf8");
-  return chunks.get(name) ?? run(name, text);
+  await promisify(access)(DIRECTORY + file);
+  return load(file, name);
 }
 
 let copyCount = 0;
@@ -94,15 +99,16 @@ function resolve(specifier) {
 }
 
 /**
+ * @param {string} file
  * @param {string} name
- * @param {string} text
  */
-function run(name, text) {
-  const url = DIRECTORY_URL + name;
-  const meta = { url, resolve };
+function run(file, name) {
   // By this file name, spec/call-site.ts and spark/data-reads.ts recognize the stack frames of dscheck.
-  const script = compile(`(function ($loader, $meta) {${text}\n})`, url);
-  const exported = script.runInThisContext()(loader, meta);
+  const url = DIRECTORY_URL + file;
+  if (!files.has(file))
+    files.set(file, compile(readFileSync(DIRECTORY + file, "utf8"), url).runInThisContext());
+  const { [name]: script } = files.get(file);
+  const exported = script(loader, { url, resolve });
   chunks.set(name, exported);
   return exported;
 }

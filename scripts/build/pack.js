@@ -7,7 +7,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
-import { entryPoints, sourcesWithUrl } from "./entry-points.js";
+import { COMMON, entryPoints, sourcesWithUrl } from "./entry-points.js";
 import { link } from "./link.js";
 
 /**
@@ -15,12 +15,13 @@ import { link } from "./link.js";
  * @param {string} root
  */
 export async function packedFiles(root) {
-  const { modules, inputs } = await bundle(root);
-  return link(modules).set("chunks/LICENSES.txt", licencesOf(root, inputs));
+  const { modules, inputs, roots } = await bundle(root);
+  return link(modules, roots).set("chunks/LICENSES.txt", licencesOf(root, inputs));
 }
 
 /**
- * Returns the ES modules that esbuild makes of the source, by their paths relative to dist, and the files that it has read.
+ * Returns the ES modules that esbuild makes of the source, by their paths relative to dist, the files that it has read,
+ * and the paths of the modules that most checks load.
  * @param {string} root
  */
 export async function bundle(root) {
@@ -52,7 +53,20 @@ export async function bundle(root) {
     slashed(relative(dist, path)),
     withPreamble(withConstants(text)),
   ]);
-  return { modules: new Map(modules), inputs: Object.keys(metafile.inputs) };
+  const roots = COMMON.map((row) => row.map((source) => moduleOf(source, metafile)));
+  return { modules: new Map(modules), inputs: Object.keys(metafile.inputs), roots };
+}
+
+/**
+ * Returns the path, relative to dist, of the module that an `import()` or the URL of a source file leads to.
+ * @param {string} source
+ * @param {import("esbuild").Metafile} metafile
+ */
+function moduleOf(source, { outputs }) {
+  const path = Object.keys(outputs).find((one) => outputs[one].entryPoint === `src/${source}`);
+  if (path === undefined)
+    throw new Error(`src/${source} begins no module; correct COMMON in entry-points.js`);
+  return path.slice("dist/".length);
 }
 
 /** @param {string} path */

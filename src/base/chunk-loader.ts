@@ -4,7 +4,7 @@ import type { Script } from "node:vm";
 export interface ChunkLoader {
   /** A hash of all packed code. */
   readonly build: string;
-  /** Replaces the function that compiles a chunk. */
+  /** Replaces the function that compiles a file of chunks. */
   compileWith(compile: (text: string, url: string) => Script): void;
 }
 

@@ -1,5 +1,5 @@
 /**
- * The entry point of `dscheck`: parses the arguments, runs a command and exits with its code. Only the report goes to
+ * The command `dscheck`: parses the arguments, runs a command and exits with its code. Only the report goes to
  * standard output; errors and progress go to standard error. Modules are imported lazily, because loading them all
  * takes longer than checking a small model.
  *
@@ -16,7 +16,7 @@ import type { CommandArguments } from "../check/command-line/arguments.ts";
 import { jsonText, print, warn } from "../check/command-line/terminal.ts";
 import { unwritten } from "../check/command-line/unwritten.ts";
 import type { Command } from "../check/options/option-table.ts";
-import { cacheBytecode, saveBytecode } from "../search/threads/bytecode.ts";
+import { saveBytecode } from "../search/threads/bytecode.ts";
 
 /** Runs a command line, given without node and the script, and then exits the process. */
 export async function main(words: readonly string[]): Promise<void> {
@@ -25,7 +25,6 @@ export async function main(words: readonly string[]): Promise<void> {
     warn(
       `the start cache ${startCache.directory} is not used, because another user can write to it; set DSCHECK_START_CACHE to a directory of your own, or to off`,
     );
-  cacheBytecode("command");
   const code = await exitCodeOf(words);
   await (await import("../check/run/runner.ts")).endRunners();
   saveBytecode();

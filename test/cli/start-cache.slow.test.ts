@@ -63,13 +63,45 @@ test("a missing cache is filled", () => {
   expect(expected.code).toBe(0);
   expect(cold).toEqual(expected);
   const kinds = new Set(Object.keys(filesIn(FILLED)).map((name) => name.split("-")[0]));
-  expect([...kinds].sort()).toEqual(["bytecode", "lint", "node"]);
+  expect([...kinds].sort()).toEqual(["bytecode", "lint"]);
 });
 
 test("a second run can use all entries, so it writes none", () => {
   const before = filesIn(FILLED);
   expect(check(FILLED)).toEqual(expected);
   expect(filesIn(FILLED)).toEqual(before);
+});
+
+/** Returns the size of the bytecode among some entries. */
+function bytecodeBytes(cache: string, names: readonly string[]): number {
+  const sizes = names
+    .filter((name) => name.startsWith("bytecode"))
+    .map((name) => statSync(join(cache, name)).size);
+  return sizes.reduce((sum, size) => sum + size, 0);
+}
+
+test("a run that needs further files adds its functions to the entries of a failed first run", () => {
+  const cache = join(scratch.directory, "failed-first");
+  const failing = scratch.write("failing.ts", specText({ model: 'throw new Error("early");' }));
+  expect(check(cache, failing).code).not.toBe(0);
+  const first = Object.keys(filesIn(cache));
+  const before = bytecodeBytes(cache, first);
+  expect(check(cache)).toEqual(expected);
+  expect(bytecodeBytes(cache, first)).toBeGreaterThan(1.05 * before);
+});
+
+test("old bytecode is saved again, and no run makes it shorter", () => {
+  const cache = copyOfFilled("old");
+  const before = filesIn(cache);
+  const bytes = bytecodeBytes(cache, Object.keys(before));
+  const later = scratch.write("later.cjs", "const { now } = Date; Date.now = () => now() + 86_400_000;");
+  const environment = { DSCHECK_START_CACHE: cache, NODE_OPTIONS: `--require ${JSON.stringify(later)}` };
+  expect(inNewProcess(["--version"], scratch.directory, environment).code).toBe(0);
+  const after = filesIn(cache);
+  expect(
+    Object.keys(before).filter((name) => name.startsWith("bytecode") && after[name] !== before[name]),
+  ).not.toEqual([]);
+  expect(bytecodeBytes(cache, Object.keys(before))).toBeGreaterThanOrEqual(bytes);
 });
 
 test("damaged and truncated entries are replaced", () => {

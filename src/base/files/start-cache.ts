@@ -33,7 +33,7 @@ export interface CacheKind {
   readonly bytesMax: number;
 }
 
-/** Everything that decides the content of an entry. */
+/** Everything that decides the content of an entry. It is hashed as UTF-8, so no part may have a lone surrogate. */
 export type CacheKey = readonly string[];
 
 const CHECKSUM_BYTES = 32;
@@ -67,16 +67,6 @@ export class StartCache {
     unlessRefused(() => {
       this.#removeOldest(kind);
       for (const [key, content] of entries) this.#writeEntry(nameOf(kind, key), content);
-    });
-  }
-
-  /** Returns an entry that is a directory, for Node.js to fill. Only `countMax` limits such entries. */
-  directoryFor(kind: CacheKind, key: CacheKey): string | null {
-    if (this.isUnsafe) return null;
-    const path = join(this.directory, nameOf(kind, key));
-    return unlessRefused(() => {
-      if (mkdirSync(path, { recursive: true, mode: 0o700 }) !== undefined) this.#removeOldest(kind);
-      return isPrivate(statSync(path)) ? path : null;
     });
   }
 
@@ -141,7 +131,7 @@ function readPrivate(path: string): Buffer | null {
 
 function nameOf(kind: CacheKind, key: CacheKey): string {
   const hash = createHash("sha256");
-  for (const part of key) hash.update(`${part.length}:`).update(part, "utf16le");
+  for (const part of key) hash.update(`${part.length}:`).update(part);
   return `${kind.name}-${hash.digest("hex")}`;
 }
 

@@ -1,5 +1,5 @@
 /** Keeps a library's child process from writing to our standard error after we have exited. */
-import childProcess, { type ChildProcess, type SpawnOptions } from "node:child_process";
+import type { ChildProcess, SpawnOptions } from "node:child_process";
 import type { Socket } from "node:net";
 
 /**
@@ -9,6 +9,7 @@ import type { Socket } from "node:net";
  * prints a deadlock with its Go stack traces. An exit handler would not run for a signal or a thread.
  */
 export function withForwardedErrors<Result>(start: () => Result): Result {
+  const childProcess = process.getBuiltinModule("node:child_process");
   const { spawn } = childProcess;
   const forwarding = (command: string, words: readonly string[], options: SpawnOptions): ChildProcess => {
     const { stdio } = options;

@@ -149,11 +149,6 @@ export class RowRunner {
     return this.#profiles.getOrInsertComputed(JSON.stringify(size.run.parameters), () => this.#profile(size));
   }
 
-  /** Asks for the profile beside the search, if a lane is free. */
-  prepare(size: SizedCheck): void {
-    if (this.lanes.count > 1) void this.profileOf(size);
-  }
-
   /** Returns the result of a row with the source lines and causes of its failures. */
   explain({ run, result, last, progress }: SearchedRow): Promise<SearchResult> {
     return this.#explained.getOrInsertComputed(result, async () =>

@@ -9,6 +9,7 @@
  * A check of one model has only its main search, and step 2. One row gives the verdict (decide.ts).
  * The rows of a pass depend only on the spec, the command and counts. If time or memory ends a row, there is no pass.
  */
+import { after } from "../../base/os/timers.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
@@ -26,11 +27,15 @@ import type { RowRunner } from "./row-runner.ts";
 import type { RunningRow } from "./running-row.ts";
 import { searchUndecided } from "./undecided.ts";
 
+/** After this time, a free lane gets the profile ready. A shorter search leaves a thread that does so faster than a new one. */
+const PREPARE_MS = 1000;
+
 /** Returns the row that gives the verdict. Its `run.sizes` lists all rows. */
 export async function searchSizes(runner: RowRunner, main: RunningRow, run: RunInfo): Promise<SearchedRow> {
   const sizes = run.implementation === undefined ? runner.asked.sizes : "one";
   const looksBeyond = sizes === "several" || sizes === "higher-bounds";
-  if (looksBeyond) runner.prepare({ run, options: runner.asked });
+  const prepare = (): void => void runner.profileOf({ run, options: runner.asked });
+  using _preparing = looksBeyond && runner.lanes.count > 1 ? after(PREPARE_MS, prepare) : null;
   const rows = await searchRequired(runner, main, run, sizes);
   const passes = (): boolean => judgementOf(decidingRow(rows).result).isPass && runner.shortage === null;
   for (let open: SearchedRow | null = null; open !== decidingRow(rows);) {

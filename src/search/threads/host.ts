@@ -1,5 +1,5 @@
 /**
- * The entry point of every thread that runs specs. It runs one job after another, and disposes of the spec's scope
+ * The program of every thread that runs specs. It runs one job after another, and disposes of the spec's scope
  * after each. In any doubt that the next job would start as in a new thread, it exits instead.
  */
 import { setImmediate as immediate, setTimeout as timeout } from "node:timers/promises";
@@ -9,7 +9,7 @@ import { specScope } from "../../base/spec-scope.ts";
 import { haveBuiltInsChanged } from "../../sanitizer/reuse/built-ins.ts";
 import { areSelfContained } from "../../spec/source-facts.ts";
 import { collectGarbage, freeReserved } from "../memory/reserved.ts";
-import { cacheBytecode, saveBytecode } from "./bytecode.ts";
+import { saveBytecode } from "./bytecode.ts";
 import { PortQueue } from "./inbox.ts";
 import { keepsGarbage } from "./late-collection.ts";
 import {
@@ -95,7 +95,6 @@ async function serve(): Promise<void> {
   process.exitCode = 0;
 }
 
-cacheBytecode("worker");
 // A top-level await would give this code too, if a job waits forever. But Node.js would also print a warning.
 process.exitCode = NEVER_LOADED;
 void serve();

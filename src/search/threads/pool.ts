@@ -113,7 +113,7 @@ class Thread {
       },
     };
     this.#worker = new Promise((resolve, reject) =>
-      pool.all.acquire(new URL("./host.js", import.meta.url), options, (error, worker) =>
+      pool.all.acquire(new URL("./thread-main.js", import.meta.url), options, (error, worker) =>
         error === null ? resolve(worker) : reject(error),
       ),
     );

@@ -106,16 +106,6 @@ test("the partial file of a killed process goes too, but no file of another kind
   expect(paths().sort()).toEqual(kept.sort());
 });
 
-test("the directories for Node.js are limited too", () => {
-  const made = ["a", "b", "c"].map((key, at) => {
-    const directory = cache.directoryFor({ ...KIND, countMax: 2 }, [key])!;
-    writeFileSync(join(directory, "code"), "");
-    utimesSync(directory, at, at);
-    return directory;
-  });
-  expect(paths().sort()).toEqual(made.slice(1).sort());
-});
-
 test("the environment chooses the directory, or switches the cache off", () => {
   const XDG_CACHE_HOME = scratch.directory;
   const chosen = [undefined, cache.directory, "off", join(scratch.write("file", ""), "cache")].map(
@@ -141,12 +131,7 @@ describe.skipIf(process.platform === "win32")("permissions", () => {
     expose(cache.directory);
     cache = new StartCache(cache.directory);
     vi.restoreAllMocks();
-    expect([cache.isUnsafe, read("b"), write("c"), cache.directoryFor(KIND, ["d"])]).toEqual([
-      true,
-      undefined,
-      undefined,
-      null,
-    ]);
+    expect([cache.isUnsafe, read("b"), write("c")]).toEqual([true, undefined, undefined]);
   });
 
   test("a read-only cache is read, and stays as it is", () => {
@@ -156,7 +141,7 @@ describe.skipIf(process.platform === "win32")("permissions", () => {
       asOrdinaryUser([scratch.directory, cache.directory, path], () => {
         write("b", "", { ...KIND, countMax: 0 });
         write("b");
-        expect([read("a"), paths(), cache.directoryFor(KIND, ["c"])]).toEqual(["content of a", [path], null]);
+        expect([read("a"), paths()]).toEqual(["content of a", [path]]);
       });
     } finally {
       chmodSync(cache.directory, 0o700);

@@ -10,10 +10,10 @@ import { cleanEnvironment, ROOT, Scratch } from "../../cli/binary.ts";
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
-/** An import of a chunk at the top level of a packed module, static or awaited. */
+/** An import of a chunk at the top level of a packed module, static or awaited. It names the chunk's file first. */
 const IMPORT = /(?:\$loader\.load|^await \$loader\.loadLazily)\("([^"]+)"/gm;
 
-/** Returns the text of a packed module and of all chunks that load with it. */
+/** Returns the text of a packed module and of all files that load with it. */
 function loadedWith(name: string): string {
   const urls = new Set([new URL(`../../../dist/${name}`, import.meta.url).href]);
   let all = "";
@@ -89,7 +89,10 @@ test("a program shares the installed Immutable.js with dscheck, and can pass val
 
 test("a chunk can resolve a package after the loader was converted to CommonJS, as tsx does", () => {
   const loaderUrl = JSON.stringify(pathToFileURL(join(ROOT, "dist/chunks/load-chunk.js")).href);
-  const chunk = scratch.write("resolving.js", 'return $meta.resolve("immutable/dist/immutable.es.js");');
+  const chunk = scratch.write(
+    "resolving.js",
+    '({ chunk: ($loader, $meta) => $meta.resolve("immutable/dist/immutable.es.js") })',
+  );
   const program = `
     import { readFileSync } from "node:fs";
     import { relative } from "node:path";
@@ -99,7 +102,7 @@ import { pathToFileURL } from "node:url";
     const { code } = transformSync(readFileSync(new URL(${loaderUrl})), { format: "cjs", define });
     const module = {};
     new Function("module", code)(module);
-    const found = module.exports.load(relative("dist/chunks", ${JSON.stringify(chunk)}));
+    const found = module.exports.load(relative("dist/chunks", ${JSON.stringify(chunk)}), "chunk");
     console.log(found === import.meta.resolve("immutable/dist/immutable.es.js"));`;
   expect(printedBy(program, ROOT)).toBe(true);
 });
@@ -135,7 +138,8 @@ const MODULES = {
 
 test.each([
   ["plain", (modules: Map<string, string>) => modules],
-  ["linked", link],
+  ["linked", (modules: Map<string, string>) => link(modules)],
+  ["shared", (modules: Map<string, string>) => link(modules, [["chunks/lazy.js", "deep/other.js"]])],
 ])("%s modules run once, share their state, and find packages", (form, convert) => {
   scratch.write("package.json", '{ "type": "module" }');
   scratch.write("node_modules/word/index.js", 'module.exports = "found";');
@@ -146,12 +150,45 @@ test.each([
     now: 2,
     shadowed: 7,
     word: "found",
-    file: "lazy.js",
+    file: form === "shared" ? "shared-0.js" : "lazy.js",
     resolved: "index.js",
     isInStack: true,
     isStrict: true,
     isOneInstance: true,
   });
+});
+
+test("an entry point that has become a script keeps its exports, and can import another entry point", () => {
+  scratch.write("package.json", '{ "type": "module" }');
+  const modules = {
+    "a/b/root.js":
+      'var one = 1; var two = async () => (await import("./two.js")).two; export { one as default, two };',
+    "a/b/two.js": "var two = 2; export { two };",
+  };
+  for (const [name, text] of link(new Map(Object.entries(modules)), [["a/b/root.js"]]))
+    scratch.write(`entries/${name}`, text);
+  const program = 'import one, { two } from "./entries/a/b/root.js"; console.log([one, await two()]);';
+  expect(printedBy(program, scratch.directory)).toEqual([1, 2]);
+});
+
+test("a slow built-in module is loaded at its first call, unless a class or a constant is imported", () => {
+  scratch.write("package.json", '{ "type": "module" }');
+  const main = `
+    import { crc32 as checksum } from "node:zlib";
+    import { ChildProcess } from "node:child_process";
+    const isLoaded = () => process.moduleLoadList.includes("NativeModule zlib");
+    console.log(JSON.stringify([isLoaded(), checksum("a"), isLoaded(), new ChildProcess().killed]));`;
+  for (const [name, text] of link(new Map([["main.js", main]]))) scratch.write(`slow/${name}`, text);
+  expect(printedBy('import "./slow/main.js";', scratch.directory)).toEqual([false, 0xe8b7be43, true, false]);
+});
+
+test("a worker reads few files, and not the lint", () => {
+  const text = loadedWith("worker-thread.js");
+  expect(new Set(text.matchAll(IMPORT).map(([, file]) => file)).size).toBeLessThan(40);
+  expect([text.includes("// src/engine/engine.ts"), text.includes("// src/sanitizer/lint/lint.ts")]).toEqual([
+    true,
+    false,
+  ]);
 });
 
 test("the hash of the build changes with any module", () => {
