@@ -302,6 +302,16 @@ export class StateSpace {
     return false;
   }
 
+  /** Whether step `k` changes one of `bits`, which holds pairs of a word and a mask. */
+  changesAny(k: number, bits: readonly number[]): boolean {
+    const { words, parentValues, parentOf } = this.#batch;
+    const before = parentOf[k] * this.table.valueCount;
+    const after = k * this.table.wordCount;
+    for (let at = 0; at < bits.length; at += 2)
+      if (((words[after + bits[at]] ^ parentValues[before + bits[at]]) & bits[at + 1]) !== 0) return true;
+    return false;
+  }
+
   /** Reserves room for all successors of the batch until `store`. Returns false if a table must grow first. */
   reserve(): boolean {
     return this.#loop.stored.reserve();

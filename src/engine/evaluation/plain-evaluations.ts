@@ -6,8 +6,11 @@
  * throws, it is repeated on the normal path. `--audit full` and the cross-check always take the normal path.
  */
 
+import { IntList } from "../../spec/int-list.ts";
+import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { INITIAL_PREDICATE } from "../../spec/model/wording.ts";
+import type { Operation } from "../../spec/state/made.ts";
 import { type Outcome, State, type ValueSource } from "../../spec/state/state.ts";
 import type { PartStore } from "../parts/part-store.ts";
 import type { Renaming } from "../symmetry/renamings.ts";
@@ -149,22 +152,45 @@ export class PlainEvaluations {
     return { result, reads, readsOrder: readsOrder() };
   }
 
+  /** Evaluates an atom of a temporal formula. Unlike a step property, it is not told which slots are unchanged. */
+  atom(of: PropertyDefinition, before: Int32Array, after: Int32Array): PlainEvaluation<boolean> {
+    const reads: number[] = [];
+    const [from, to] = [this.#before.stateOf(before, reads, null), this.#after.stateOf(after, reads, null)];
+    return { result: plainly("step", of.name, () => of.step(from, to, {})), reads, readsOrder: readsOrder() };
+  }
+
   /** Returns a state for a compiled function whose reads do not matter. It is valid until the next evaluation. */
   stateOf(ids: Int32Array): State {
     return this.#before.stateOf(ids, [], null);
   }
 
-  /** Returns an initializer's states as part ids, interning them one at a time; null to take the normal path. */
-  initialized(ids: Int32Array, make: (state: State) => Outcome): Int32Array[] | null {
-    return plainly("initial", INITIAL_PREDICATE, () =>
-      Array.from(statesIn(make(this.#ofAction.stateOf(ids, [], null))), (state) => {
-        const made = ids.slice();
-        const steps = this.#stepsTo(state);
-        for (let n = 0; n < steps.length; n += 2) made[steps[n]] = -1 - steps[n + 1];
+  /**
+   * Returns an initializer's states as part ids; null to take the normal path. There may be millions, so each gets its
+   * array only when the caller reaches it. The assignments that a state shares with the state before are interned once.
+   */
+  initialized(ids: Int32Array, make: (state: State) => Outcome): Iterable<Int32Array> | null {
+    const all = new IntList();
+    const made = ids.slice();
+    const count = plainly("initial", INITIAL_PREDICATE, () => {
+      let before: Operation[] = [];
+      const assigned: number[] = [];
+      let count = 0;
+      for (const state of statesIn(make(this.#ofAction.stateOf(ids, [], null)))) {
+        const operations = State.operationsOf(state);
+        made.set(ids);
+        for (let n = 0; n < operations.length; n++) {
+          const { slot, kind, operand } = operations[n];
+          if (operations[n] !== before[n]) assigned[n] = this.#values.idOf(kind.ordinal, operand);
+          made[slot] = assigned[n];
+        }
+        for (let slot = 0; slot < made.length; slot++) all.push(made[slot]);
+        before = operations;
+        count++;
         this.#parts.resizeIfNeeded();
-        return made;
-      }),
-    );
+      }
+      return count;
+    });
+    return count === null ? null : rowsOf(all.items, ids.length, count);
   }
 
   #stepsTo(state: State): number[] {
@@ -179,6 +205,10 @@ export class PlainEvaluations {
 function plainly<T>(kind: FunctionKind, name: string, body: () => T): T | null {
   const made = call(kind, name, [], body);
   return made instanceof Thrown ? null : made;
+}
+
+function* rowsOf(words: Int32Array, width: number, count: number): Generator<Int32Array> {
+  for (let row = 0; row < count; row++) yield words.slice(row * width, (row + 1) * width);
 }
 
 function statesIn(outcome: Outcome): Iterable<State> {

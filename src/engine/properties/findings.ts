@@ -16,6 +16,7 @@ import { CONTROL, type SharedMemory } from "../store/memory.ts";
 import type { NamedWords } from "../store/savepoint.ts";
 import type { Check, CheckInstance } from "./check.ts";
 import { Checks, FOUND, NOT_MEMOIZED } from "./checks.ts";
+import { slotWordsOf } from "./read-sets.ts";
 
 /** "vacuous" means that the left side of a `leadsTo` was never true. */
 export type TemporalDecision = "holds" | "vacuous" | "violated" | "undecided";
@@ -62,6 +63,7 @@ export class Findings {
   /** A flag for each likely mistake that the TLA+ front end can warn about. */
   readonly slips: Int32Array;
   readonly #slipsAt: number;
+  readonly #changed: Int32Array;
 
   static tableWords(model: Model): number {
     return 4 * Checks.count(model) + model.actions.length + 1 + (model.frontEnd?.slips.count ?? 0);
@@ -73,6 +75,7 @@ export class Findings {
     this.#model = model;
     this.#checks = checks;
     this.#memory = memory;
+    this.#changed = new Int32Array(slotWordsOf(model));
     this.#decidedAt = tablesAt;
     this.#errorAt = tablesAt + checkCount;
     this.#actionErrorAt = tablesAt + 2 * checkCount;
@@ -188,8 +191,12 @@ export class Findings {
     return this.#checks.evaluateInstance(check, instance, before, after);
   }
 
-  /** Evaluates all checks on an initial state. Returns whether it is within the constraints. */
-  checkInitial(ids: Int32Array): boolean {
+  /**
+   * Evaluates all checks on an initial state. Returns whether it is within the constraints. `last` is the state of the
+   * previous call, to which the skip rule applies as to a parent.
+   */
+  checkInitial(ids: Int32Array, last: Int32Array | null = null): boolean {
+    const changed = last && this.#changedSlots(last, ids);
     let inside = true;
     for (const check of this.#checks.all) {
       if (check.kind === "constraint") {
@@ -197,9 +204,17 @@ export class Findings {
         if (found === 0) continue;
         inside = false;
         this.noteFound(check, found);
-      } else if (check.active || check.property?.isInitial === true) this.checkState(check, ids, null);
+      } else if (check.active || check.property?.isInitial === true) this.checkState(check, ids, changed);
     }
     return inside;
+  }
+
+  #changedSlots(before: Int32Array, after: Int32Array): Int32Array {
+    const changed = this.#changed;
+    for (let word = 0; word < changed.length; word++) changed[word] = 0;
+    for (let at = 0; at < after.length; at++)
+      if (before[at] !== after[at]) changed[at >>> 5] |= 1 << (at & 31);
+    return changed;
   }
 
   /** Evaluates all instances of a step property on a step, and records the result. */

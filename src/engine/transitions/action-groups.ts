@@ -112,7 +112,8 @@ export class ActionGroups {
 
   get persisted(): NamedWords[] {
     const length = this.#instances.length * this.#noteWords;
-    return [{ name: "action reads", at: this.#readsAt, length }];
+    // A checkpoint does not depend on how TLA+ actions are divided. A resumed search learns their reads again.
+    return this.#model.frontEnd === null ? [{ name: "action reads", at: this.#readsAt, length }] : [];
   }
 
   /** Takes a snapshot of the recorded reads, from which all workers then regroup. Runs in the serial section. */

@@ -50,20 +50,27 @@ export class UncachedSuccessors {
     });
   }
 
-  /** Returns the successors by an instance that receives no message, using memoization; null if it throws. */
-  knownSuccessors(instance: Instance, ids: Int32Array): Int32Array[] | null {
+  /**
+   * Visits the successors by an instance that receives no message, using memoization. Returns false if it throws.
+   * `to` is overwritten with each successor, and `visit` must evaluate no action.
+   */
+  visitKnown(
+    instance: Instance,
+    ids: Int32Array,
+    to: Int32Array,
+    visit: (instance: Instance) => void,
+  ): boolean {
     const evaluation = this.#actions.evaluate(instance, -1, ids);
     const { rows } = this.#actions.trees;
-    if (rows[evaluation + ROW.error] !== 0) return null;
-    const found: Int32Array[] = [];
+    if (rows[evaluation + ROW.error] !== 0) return false;
     let at = evaluation + ROW.reads + rows[evaluation + ROW.readCount];
     for (let left = rows[evaluation + ROW.outcomes]; left > 0; left--) {
       const end = at + 2 + 2 * rows[at + 1];
-      const to = this.applyTo(rows.subarray(at + 2, end), ids);
-      if (to !== null) found.push(to);
+      for (let slot = 0; slot < ids.length; slot++) to[slot] = ids[slot];
+      if (this.#applyAll(rows, at + 2, end, to)) visit(instance);
       at = end;
     }
-    return found;
+    return true;
   }
 
   /** Returns every successor of a state with its instance and outcome, in no particular order. */
@@ -81,13 +88,18 @@ export class UncachedSuccessors {
   /** Returns the state after an outcome's writes (see CompiledOutcome), or null if one of them is not possible. */
   applyTo(steps: Int32Array, ids: Int32Array): Int32Array | null {
     const to = ids.slice();
-    for (let n = 0; n < steps.length; n += 2) {
+    return this.#applyAll(steps, 0, steps.length, to) ? to : null;
+  }
+
+  /** Applies the writes `steps[start..end)` to the state `to`. Returns false if one of them is not possible. */
+  #applyAll(steps: Int32Array, start: number, end: number, to: Int32Array): boolean {
+    for (let n = start; n < end; n += 2) {
       const result = this.#applyStep(steps[n + 1], to[steps[n]]);
-      if (result < 0) return null;
+      if (result < 0) return false;
       to[steps[n]] = result;
     }
     this.#ignored.settle(to);
-    return to;
+    return true;
   }
 
   /** Returns the part id after one write of an outcome; negative (see PartOperations.apply) if it is not possible. */

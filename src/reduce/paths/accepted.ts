@@ -127,6 +127,7 @@ const OF_PROPERTY: Readonly<Record<keyof PropertyDefinition, Row>> = {
   stutteringRules: SEES,
   isWarning: { refuses: "a real library" },
   isInitial: TLA,
+  primedSlots: TLA,
   role: TLA,
   decide: TLA,
   isSafety: TLA,

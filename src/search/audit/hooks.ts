@@ -93,14 +93,16 @@ export class AuditHooks {
     return ignored;
   }
 
-  /** Builds the initial states a second time, and records a spec error if they differ. */
-  checkInitialStates(states: Int32Array[]): void {
-    if (this.audit === null || this.#engine.transitions.plain?.isOn === true) return;
+  /** Builds the initial states a second time, and records a spec error if they differ. Returns the given ones. */
+  checkInitialStates(given: Iterable<Int32Array>): Iterable<Int32Array> {
+    if (this.audit === null || this.#engine.transitions.plain?.isOn === true) return given;
+    const states = [...given];
     this.checkArrangement();
-    if (sortedText(states) === sortedText(initialStates(this.#engine, true))) return;
+    if (sortedText(states) === sortedText(initialStates(this.#engine, true))) return states;
     const message =
       "initial state: a second evaluation gave different initial states; the code that creates them must not read time, Math.random, module variables or the order of unordered collections";
     this.#specErrors.note(-1, new RuleError(message));
+    return states;
   }
 
   /** Throws if one order of `arrange` is not enough. A resumed search calls this too, and so regains its warning. */

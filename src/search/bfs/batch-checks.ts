@@ -132,10 +132,9 @@ export class BatchChecks {
   }
 
   #checkSteps(): void {
-    const space = this.#space;
     const bits = this.#stepBits;
     const always = bits & this.#checks.irreflexiveBits;
-    const { count, concerned } = space.batch;
+    const { count, concerned } = this.#space.batch;
     const { listed } = this.#affected;
     let end = 0;
     for (let k = 0; k < count; k++) {
@@ -144,12 +143,24 @@ export class BatchChecks {
     }
     this.#affected.ask(end, true);
     if (always === 0) return;
+    for (const check of this.#checks.all)
+      if (check.kind === "step" && check.active && (check.bit & always) !== 0) this.#checkEveryStep(check);
+  }
+
+  /** If a property holds on one step that changes none of its `primedSlots`, it holds on all such steps from that state. */
+  #checkEveryStep(check: Check): void {
+    const space = this.#space;
+    const { count, parentOf } = space.batch;
+    const { primedSlots } = check.property!;
+    const primed = primedSlots && space.table.bitsOf(primedSlots).flat();
+    let heldFrom = -1;
     for (let k = 0; k < count; k++) {
-      const action = space.actionOf(k);
+      const keepsPrimed = primed !== undefined && !space.changesAny(k, primed);
+      if (keepsPrimed && parentOf[k] === heldFrom) continue;
       const { from, to } = this.#load(k);
-      for (const check of this.#checks.all)
-        if (check.kind === "step" && check.active && (check.bit & always) !== 0)
-          this.#findings.checkStep(check, action, from, to);
+      const found = this.#findings.evaluateStep(check, space.actionOf(k), from, to);
+      this.#findings.noteFound(check, found);
+      if (keepsPrimed && found === 0 && space.isChange(k)) heldFrom = parentOf[k];
     }
   }
 

@@ -17,6 +17,11 @@ import type { StateVariable } from "../../spec/state/state-variable.ts";
  * passed to the initializers are then built in reverse order.
  */
 export function initialStates(engine: Engine, reversed = false): Int32Array[] {
+  return [...eachInitialState(engine, reversed)];
+}
+
+/** Like `initialStates`, but the states of a TLA+ spec, which may be millions, need not all exist as arrays at once. */
+export function eachInitialState(engine: Engine, reversed = false): Iterable<Int32Array> {
   const { model, parts, ignored } = engine;
   const { variables, initializers, slotCount, givenSteps } = model;
   // With split variables, `reversed` is ignored: the earlier, unsplit search has already audited the initial states.
@@ -34,13 +39,11 @@ export function initialStates(engine: Engine, reversed = false): Int32Array[] {
       const slot = variable.firstSlot + n;
       first[slot] = intern(parts, variable, slot, initialPart(variable, slot));
     }
+  const plain = initializers.length === 1 && engine.transitions.plain?.initialized(first, initializers[0]);
+  if (plain) return plain;
   let states: Int32Array[] = [first];
   for (const make of initializers)
-    states = states.flatMap(
-      (ids) =>
-        engine.transitions.plain?.initialized(ids, make) ??
-        initialized({ model, parts }, ids, make, reversed),
-    );
+    states = states.flatMap((ids) => initialized({ model, parts }, ids, make, reversed));
   for (const ids of states) ignored.settle(ids);
   return states;
 }

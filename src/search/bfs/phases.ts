@@ -20,7 +20,7 @@ import { afterWholeSearch } from "../stuck/phases.ts";
 import { insertGrowing, SLOTS_FIRST } from "../table-growth.ts";
 import { BreadthFirstPass } from "./breadth-first.ts";
 import { BFS } from "./control.ts";
-import { initialStates, refuseAllOutside } from "./initial-states.ts";
+import { eachInitialState, refuseAllOutside } from "./initial-states.ts";
 import { takeRange } from "./levels.ts";
 import { Roles } from "./roles.ts";
 import { finerPlans, STORED_MAX } from "./slow-collections.ts";
@@ -71,21 +71,23 @@ export function start(
   limitStates(context);
   control[CONTROL.depth] = -1;
   context.refresh();
-  const states = initialStates(engine);
-  audit.checkInitialStates(states);
-  if (states.length === 0) throw noInitialState(model);
+  const states = audit.checkInitialStates(eachInitialState(engine));
   const hasBehaviour = model.frontEnd?.hasBehaviour ?? true;
   let insideCount = 0;
+  let last: Int32Array | null = null;
   for (const ids of hasBehaviour ? states : []) {
     stats[STATS.generated]++;
     audit.noteInitialState(ids);
     // A TLA+ spec may have hundreds of thousands of initial states.
     if (model.frontEnd !== null) engine.tree.makeRoom();
-    if (!engine.findings.checkInitial(ids)) continue;
+    const isInside = engine.findings.checkInitial(ids, last);
+    last = ids;
+    if (!isInside) continue;
     insideCount++;
     insertGrowing(context, space.canonicalizer.representative(ids, engine.memory.arena));
     if (space.table.roots.inserted) stats[STATS.distinct]++;
   }
+  if (hasBehaviour && last === null) throw noInitialState(model);
   if (hasBehaviour) refuseAllOutside(engine, insideCount);
   space.release();
   applyView(context, 0);

@@ -52,7 +52,8 @@ interface ModelSchema {
   /** Each variable has `count` slots, starting at slot `first`. */
   readonly variables: readonly (readonly [name: string, role: string, first: number, count: number])[];
   readonly actions: readonly string[];
-  readonly instances: number;
+  /** Absent for TLA+, whose instances are pieces of actions. They affect only speed, so another division may resume. */
+  readonly instances?: number | undefined;
   readonly checks: readonly (readonly [kind: string, name: string, instances: number])[];
   /** Bounds and budgets, in the order of their bits. */
   readonly limits: readonly string[];
@@ -85,7 +86,7 @@ export function schemaOf(engine: Engine, learned?: MessagesToKeep): CheckpointSc
       sets: model.idSets.map((set) => [set.name, set.size, renamed.has(set)]),
       variables: model.variables.map((one) => [one.name, one.role, one.firstSlot, one.slotCount]),
       actions: model.actions.map(({ name }) => name),
-      instances: transitions.instances.length,
+      ...(model.frontEnd === null && { instances: transitions.instances.length }),
       checks: checks.all.map(({ kind, name, instances }) => [kind, name, instances.length]),
       limits: transitions.boundNames,
       kinds: kinds.map(({ kind, form, members }) => ({ kind, form, members })),
@@ -166,7 +167,8 @@ export function isUnderstood({ search }: Checkpoint, { model, tables }: Checkpoi
   // The table "slips" (TLA+ warnings) may be missing, because old checkpoints lack it. It then starts empty.
   const fits = ({ name, length }: NamedWords): boolean =>
     search.tables[name] === undefined ? name === "slips" : search.tables[name].length === length;
-  return JSON.stringify(search.model) === JSON.stringify(model) && tables.every(fits);
+  const stored = model.instances === undefined ? { ...search.model, instances: undefined } : search.model;
+  return JSON.stringify(stored) === JSON.stringify(model) && tables.every(fits);
 }
 
 /** Loads everything except the states. Runs in the serial section, before the search. */

@@ -12,7 +12,7 @@ import { IntList } from "../../spec/int-list.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { GraphLasso, StateGraph } from "../../spec/model/formulas.ts";
 import type { TlaView } from "../../spec/model/front-end.ts";
-import { initialStates } from "../bfs/initial-states.ts";
+import { eachInitialState } from "../bfs/initial-states.ts";
 import { viewKeys } from "../bfs/view-keys.ts";
 import { HashIndex } from "../hash-index.ts";
 import { type EncodedStep, isInside } from "../trace/counterexample.ts";
@@ -39,7 +39,13 @@ export function wholeGraph(engine: Engine, view: TlaView | null, only: FirstLeve
   const first = new IntList();
   const made = new IntList();
   const by = new IntList();
-  const starts = new Set(initialStates(engine).map((ids) => numberOf(ids)));
+  /** The state that is being expanded, and the state that is being numbered. Allocating them would take half of the time. */
+  const [from, to] = [new Int32Array(width), new Int32Array(width)];
+  const starts = new Set<number>();
+  for (const ids of eachInitialState(engine)) {
+    to.set(ids);
+    starts.add(numberOfTo());
+  }
   let [levels, levelEnd] = [0, 0];
   for (let state = 0; state < standsFor.length; state++) {
     throwIfStopped(memory);
@@ -75,11 +81,18 @@ export function wholeGraph(engine: Engine, view: TlaView | null, only: FirstLeve
       heed: () => throwIfStopped(memory),
       ask: (test, before, after, onRead) => {
         throwIfStopped(memory);
+        of.step = (one, other) => test(one, other);
+        // A caller without `onRead` verifies a result, so it takes the normal path, as the cross-check does.
+        const plain =
+          onRead && checks.plain!.isOn ? checks.plain!.atom(of, idsOf(before), idsOf(after)) : null;
+        if (plain?.result != null) {
+          for (const read of plain.reads) onRead!((read - 1) >> 1, (read - 1) & 1);
+          return plain.result;
+        }
         const source = (state: number, side: number) => (slot: number) => {
           onRead?.(slot, side);
           return parts.value(parts.kindAt[slot], partAt(state, slot));
         };
-        of.step = (from, to) => test(from, to);
         const answer = ask({ kind: "step", of }, {}, source(before, 0), source(after, 1));
         if (typeof answer === "boolean") return answer;
         throw new EvaluationError("property", `${property.name} threw: ${answer.message}`, answer);
@@ -117,16 +130,11 @@ export function wholeGraph(engine: Engine, view: TlaView | null, only: FirstLeve
   }
 
   function addSteps(state: number): void {
-    const ids = idsOf(state);
+    for (let at = 0; at < width; at++) from[at] = allIds.items[state * width + at];
     made.push(state);
     by.push(-1);
     for (const instance of transitions.instances)
-      for (const to of transitions.replay.knownSuccessors(instance, ids) ?? throwFor(instance, ids)) {
-        const target = numberOf(to);
-        if (target === state) continue;
-        made.push(target);
-        by.push(instance.ordinal);
-      }
+      if (!transitions.replay.visitKnown(instance, from, to, addStep)) throwFor(instance, from);
     parts.resizeIfNeeded();
     tree.makeRoom();
     tree.refresh();
@@ -138,15 +146,23 @@ export function wholeGraph(engine: Engine, view: TlaView | null, only: FirstLeve
     throw new EvaluationError("action", `action ${instance.action.name} threw: ${messageOf(error)}`, error);
   }
 
-  function numberOf(ids: Int32Array): number {
-    const known = allIds.items;
+  function addStep({ ordinal }: Instance): void {
+    if (equalWords(from, 0, to, width)) return;
+    made.push(numberOfTo());
+    by.push(ordinal);
+  }
+
+  function numberOfTo(): number {
     const next = standsFor.length;
-    const isEqual = (other: number): boolean => equalWords(known, other * width, ids, width);
-    const state = index.add(hashWords(ids, width), next, isEqual);
+    const state = index.add(hashWords(to, width), next, equalsTo);
     if (state !== next) return state;
-    for (let at = 0; at < width; at++) allIds.push(ids[at]);
-    standsFor.push(isInside(checks, ids) ? firstWithView(ids, state) : -1);
+    for (let at = 0; at < width; at++) allIds.push(to[at]);
+    standsFor.push(isInside(checks, to) ? firstWithView(to, state) : -1);
     return state;
+  }
+
+  function equalsTo(state: number): boolean {
+    return equalWords(allIds.items, state * width, to, width);
   }
 
   function firstWithView(ids: Int32Array, state: number): number {

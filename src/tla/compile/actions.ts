@@ -26,6 +26,7 @@ import {
   type Variable,
 } from "../terms/term.ts";
 import { ExpressionWriter, NO_ARM } from "./expressions.ts";
+import { keepingEntries } from "./kept-entries.ts";
 import type { CompilationUnit, EvaluationMode } from "./unit.ts";
 
 // Two refusals. If an unassigned variable is read, `assigning` (runtime.ts) appends one of them to the error message.
@@ -323,8 +324,10 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
     if (variable === null) return null;
     const { index } = variable;
     const [given, isNew, one] = [this.#unit.fresh(), this.#unit.fresh(), this.#unit.fresh()];
+    const mayKeep = term.operator === "=" && this.#mode.kind !== "initial" && !this.#unit.linker.isTraced;
+    const assigned = mayKeep ? keepingEntries(variable, right) : right;
     const result = this.#of.result(
-      term.operator === "\\subseteq" ? operation("SUBSET", [right], right.place) : right,
+      term.operator === "\\subseteq" ? operation("SUBSET", [right], right.place) : assigned,
     );
     const start = `const ${given}=${result},${isNew}=n.values[${index}]===undefined;`;
     const old = `n.get(${this.#unit.refer(variable)})`;

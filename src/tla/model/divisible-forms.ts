@@ -1,20 +1,28 @@
 /** Rewrites terms to match the way in which the variables are split, so that pieces.ts can divide them. */
 
-import type { FieldBuckets } from "../split/buckets.ts";
+import type { Program } from "../program.ts";
 import { type NumberedShape, slice } from "../split/views.ts";
 import { fieldsOf } from "../terms/forms.ts";
 import { LEVEL, levelOf } from "../terms/level.ts";
 import { unfolded } from "../terms/substitute.ts";
 import { isOperation, literal, newLocal, operation, type Term, type TermOf, use } from "../terms/term.ts";
 import type { LazyValue } from "../values/lazy.ts";
-import type { TlaValue } from "../values/value.ts";
+import { compare, same, tolerantly } from "../values/order.ts";
+import { members } from "../values/sets.ts";
+import { Atom, FiniteSet, type TlaValue } from "../values/value.ts";
+import { predecessorOf } from "./sample.ts";
+import { profileOf } from "./sampling-profile.ts";
+
+/** A term for some members of a set, and the values of its example. Each member belongs to exactly one of them. */
+interface Slice {
+  readonly set: Term;
+  readonly examples: readonly TlaValue[];
+}
+
+const MEMBERS_MAX = 16;
 
 /** Returns a term for the members of `written` that share a bucket with `example`. Null if the set has no buckets. */
-export function sliceOf(
-  splits: readonly NumberedShape[],
-  written: Term,
-  example: Term,
-): { readonly set: Term; readonly buckets: FieldBuckets } | null {
+export function sliceOf(splits: readonly NumberedShape[], written: Term, example: Term): Slice | null {
   const set = unfolded(written);
   if (set.kind === "binder" && set.binder === "filter") {
     const inner = sliceOf(splits, set.bounds[0].set!, example);
@@ -24,12 +32,42 @@ export function sliceOf(
   const split = splitOf(splits, isDomain ? set.args[0] : set);
   if (split?.kind !== "sorted") return null;
   const { buckets } = split;
-  const native = {
-    name: "slice",
-    arities: [0, 0],
-    run: (all: LazyValue, one: TlaValue) => slice(all, buckets, one),
+  return { examples: buckets.examples, set: slicing(set, example, (all, one) => slice(all, buckets, one)) };
+}
+
+/**
+ * Like `sliceOf`, for a variable that holds a few numbers or names, and that no sampled step changes, such as the correct
+ * processes. Each sampled member is a slice. The example FALSE stands for all other members.
+ */
+export function memberSliceOf(program: Program, written: Term, example: Term): Slice | null {
+  const set = unfolded(written);
+  if (set.kind !== "variable") return null;
+  const { index } = set.variable;
+  const known = new Set<TlaValue>();
+  for (const state of profileOf(program).actionSample) {
+    const value = state[index];
+    if (!(value instanceof FiniteSet) || !same(value, (predecessorOf(state) ?? state)[index])) return null;
+    for (const member of value.members) known.add(member);
+  }
+  const examples = [...known];
+  const isName = (one: TlaValue): boolean => typeof one === "number" || one instanceof Atom;
+  if (
+    known.size > MEMBERS_MAX ||
+    !examples.every(isName) ||
+    program.symmetry?.preservesAll(examples) === false
+  )
+    return null;
+  const select = (all: LazyValue, one: TlaValue): LazyValue =>
+    new FiniteSet(members(all).filter((member) => (known.has(member) && member) === one));
+  return {
+    examples: [...tolerantly(() => examples.sort(compare)), false],
+    set: slicing(set, example, select),
   };
-  return { buckets, set: { kind: "native", native, args: [set, example], place: set.place } };
+}
+
+function slicing(set: Term, example: Term, run: (all: LazyValue, one: TlaValue) => LazyValue): Term {
+  const native = { name: "slice", arities: [0, 0], run };
+  return { kind: "native", native, args: [set, example], place: set.place };
 }
 
 /** Returns how the value of a term is likely to be split, or null if that is unknown. */

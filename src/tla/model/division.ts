@@ -30,9 +30,17 @@ export class Division {
   }
 
   constructor(program: Program, splits: readonly NumberedShape[], divides: boolean) {
-    const judgeOf = divides ? judgesOf(program, splits, profileOf(program).sample) : null;
+    const { sample, actionSample } = profileOf(program);
+    const judges = new Map<typeof sample, ReturnType<typeof judgesOf>>();
+    const judgeOf = (states: typeof sample) =>
+      judges.getOrInsertComputed(states, () => judgesOf(program, splits, states));
     this.#program = program;
-    this.#divider = (kind) => new Divider(program, splits, judgeOf?.(kind) ?? (() => false));
+    this.#divider = (kind) =>
+      new Divider(
+        program,
+        splits,
+        divides ? judgeOf(kind === "action" ? actionSample : sample)(kind) : () => false,
+      );
   }
 
   action(action: TlaAction): Pieces<ActionSolver> {

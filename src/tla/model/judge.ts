@@ -23,15 +23,15 @@ const INSTANCE_COST = 100;
 
 type Kind = "action" | "predicate";
 
+/** Leaves out the sampled states that do not fit `splits`. */
 export function judgesOf(
   { compiler }: Program,
   splits: readonly NumberedShape[],
   sample: readonly VariableValues[],
 ): (kind: Kind) => Judge {
-  const all = sample.map((state) => {
+  const all = sample.flatMap((state) => {
     const writes: PartAssignment[] = [];
-    for (const [index, split] of splits.entries()) addWrites(split, state[index], null, writes);
-    return writes;
+    return splits.every((split, index) => addWrites(split, state[index], null, writes)) ? [writes] : [];
   });
   const known = new Map<string, number>();
   /** `ids[state][part]` is an id for the value of that part in that sampled state. */

@@ -14,7 +14,7 @@ import type { NumberedShape } from "../split/views.ts";
 import { factsOf, LEVEL, levelOf } from "../terms/level.ts";
 import { flattened } from "../terms/substitute.ts";
 import { isOperation, literal, newLocal, type Term, type TermOf, use } from "../terms/term.ts";
-import { rewritten, sliceOf } from "./divisible-forms.ts";
+import { memberSliceOf, rewritten, sliceOf } from "./divisible-forms.ts";
 import { extended, opened, type Table } from "./split.ts";
 
 export interface Piece extends Table {
@@ -118,7 +118,8 @@ export class Divider {
 
   /**
    * Divides a quantifier by splitting its first set. For a constant set, the table gets one row per member. For a set
-   * that is stored in buckets, the table gets one row per bucket. Returns null if neither is possible.
+   * that is stored in buckets, the table gets one row per bucket. In an action, a set that Init chooses gets one row per
+   * likely member. Returns null if none of these is possible.
    */
   #quantified(
     term: TermOf<"binder">,
@@ -131,9 +132,13 @@ export class Divider {
     if (wider !== null)
       return divide(others.length === 0 ? term.body : { ...term, bounds: others }, wider, around);
     const local = newLocal("bucket", "bound");
-    const sliced = bound.set && sliceOf(this.#splits, bound.set, use(local, term.place));
+    const example = use(local, term.place);
+    const sliced =
+      bound.set &&
+      (sliceOf(this.#splits, bound.set, example) ??
+        (term.binder === "\\E" ? memberSliceOf(this.#program, bound.set, example) : null));
     if (sliced === null) return null;
-    const rows = table.rows.flatMap((row) => sliced.buckets.examples.map((example) => [...row, example]));
+    const rows = table.rows.flatMap((row) => sliced.examples.map((one) => [...row, one]));
     const piece = around({ ...term, bounds: [{ ...bound, set: sliced.set }, ...others] });
     return rows.length > ROWS_MAX ? null : [{ term: piece, locals: [...table.locals, local], rows }];
   }

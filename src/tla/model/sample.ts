@@ -43,11 +43,17 @@ export function valuesIn(program: Program, built: Frame): VariableValues {
   return program.variables.map((variable) => force(built.get(variable)));
 }
 
+/**
+ * A walk tries one successor of each action, and ends if none of them is new and within the constraints. With
+ * `triesAll`, it tries every successor. That takes longer for each step, so the sample is smaller.
+ */
 export function sampleOf(
   program: Program,
   actions: readonly TlaAction[],
   starts: readonly VariableValues[],
+  triesAll = false,
 ): VariableValues[] {
+  const stepsMax = triesAll ? STEPS_MAX / 4 : STEPS_MAX;
   const moves = actions.flatMap(({ term, locals, rows }) => {
     const solve = program.compiler.solver(term, locals, "next");
     return rows.map((row) => ({ taken: 0, solve, row }));
@@ -70,16 +76,17 @@ export function sampleOf(
   return [...seen.values()];
 
   function isTired(): boolean {
-    return steps >= STEPS_MAX || runs >= RUNS_MAX || drawsSoFar() - drawnBefore >= DRAWS_MAX;
+    return steps >= stepsMax || runs >= RUNS_MAX || drawsSoFar() - drawnBefore >= DRAWS_MAX;
   }
 
   function walk(): void {
     const passed = new Set<string>();
-    for (let state: VariableValues | null = pick(starts); state !== null; state = step(state, passed)) {
+    const start = starts[Math.floor(random() * starts.length)];
+    for (let state: VariableValues | null = start; state !== null; state = step(state, passed)) {
       const text = codeOf(tupleOf(state));
       seen.set(text, state);
       passed.add(text);
-      steps = invariants.every((holds) => holds(state, null)) ? steps + 1 : STEPS_MAX;
+      steps = invariants.every((holds) => holds(state, null)) ? steps + 1 : stepsMax;
       if (isTired() || passed.size === DEPTH_MAX || text.length > TEXT_LENGTH_MAX) return;
     }
   }
@@ -92,17 +99,15 @@ export function sampleOf(
       move.solve(Frame.of(state), move.row, (built) => found.push(valuesIn(program, built)) >= CHOICES_MAX);
       if (found.length === 0) continue;
       move.taken++;
-      const next = pick(found);
-      predecessors.set(next, state);
-      if (passed.has(codeOf(tupleOf(next)))) continue;
-      if (ofSteps.every((test) => test(state, next)) && ofStates.every((test) => test(next, null)))
-        return next;
+      do {
+        const [next] = found.splice(Math.floor(random() * found.length), 1);
+        predecessors.set(next, state);
+        if (passed.has(codeOf(tupleOf(next)))) continue;
+        if (ofSteps.every((test) => test(state, next)) && ofStates.every((test) => test(next, null)))
+          return next;
+      } while (triesAll && found.length > 0);
     }
     return null;
-  }
-
-  function pick<T>(items: readonly T[]): T {
-    return items[Math.floor(random() * items.length)]!;
   }
 
   function random(): number {

@@ -13,6 +13,8 @@ import { splitActions, type TlaAction } from "./split.ts";
 export interface SamplingProfile {
   readonly actions: readonly TlaAction[];
   readonly sample: readonly VariableValues[];
+  /** The states by which actions are divided. All else uses `sample`, on which the form of a checkpoint depends. */
+  readonly actionSample: readonly VariableValues[];
   /** Indexed by variable. */
   readonly shapes: readonly SplitShape[];
   /** Undefined if there is no initial state, or if one of the first has an error. */
@@ -24,6 +26,9 @@ export interface SamplingProfile {
 /** Walks start from one of the first STARTS_MAX initial states. */
 const STARTS_MAX = 2000;
 
+/** A sample with fewer states cannot show which pieces of an action get more cache hits than the whole. */
+const SAMPLE_MIN = 50;
+
 const profiles = new WeakMap<Program, SamplingProfile>();
 
 export function profileOf(program: Program): SamplingProfile {
@@ -33,7 +38,14 @@ export function profileOf(program: Program): SamplingProfile {
 function sampled(program: Program): SamplingProfile {
   const { init, next } = program;
   if (init === null || next === null)
-    return { actions: [], sample: [], shapes: [], firstStart: undefined, initialStates: () => [[]] };
+    return {
+      actions: [],
+      sample: [],
+      actionSample: [],
+      shapes: [],
+      firstStart: undefined,
+      initialStates: () => [[]],
+    };
   const solve = program.compiler.solver(init, [], "initial");
   const first = (count: number): VariableValues[] => {
     const states: VariableValues[] = [];
@@ -47,6 +59,8 @@ function sampled(program: Program): SamplingProfile {
   let all = starts !== null && starts.length < STARTS_MAX ? starts : null;
   const actions = splitActions(program, next);
   const sample = sampleOf(program, actions, starts ?? []);
+  // Walks end early if most successors of a large action change nothing, or violate a constraint.
+  const larger = sample.length < SAMPLE_MIN ? sampleOf(program, actions, starts ?? [], true) : sample;
   const columns = program.variables.map(({ index }) => [
     ...new Set([...sample, ...(starts ?? [])].map((state) => state[index])),
   ]);
@@ -54,6 +68,7 @@ function sampled(program: Program): SamplingProfile {
   return {
     actions,
     sample,
+    actionSample: larger.length < SAMPLE_MIN ? sample : larger,
     shapes: columns.map((values) => shapeOf(values)),
     firstStart: starts?.[0],
     initialStates() {

@@ -18,11 +18,12 @@ export function* initialStates(
   for (const values of all) {
     let index = 0;
     while (index < values.length && values[index] === before[index]) index++;
-    const writes = values.slice(index).map((): PartAssignment[] => []);
-    const fits = writes.every((some, at) =>
-      addWrites(layout.splits[index + at], values[index + at], null, some),
-    );
-    if (fits) for (const some of writes) made[index + 1] = assigned(layout, made[index++], some);
+    for (; index < values.length; index++) {
+      const writes: PartAssignment[] = [];
+      if (!addWrites(layout.splits[index], values[index], null, writes)) break;
+      made[index + 1] = assigned(layout, made[index], writes);
+    }
+    const fits = index === values.length;
     before = fits ? values : [];
     yield fits ? made[index] : taken(layout, blank, access.stepTo(values));
   }

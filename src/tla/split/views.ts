@@ -4,7 +4,17 @@
  */
 
 import { blanks } from "../values/blanks.ts";
-import { domain, entriesOf, fromEntries, lookUp, positionOf, put } from "../values/functions.ts";
+import { HOLE } from "../values/code.ts";
+import {
+  apply,
+  asMapping,
+  domain,
+  entriesOf,
+  fromEntries,
+  lookUp,
+  positionOf,
+  put,
+} from "../values/functions.ts";
 import {
   equals,
   force,
@@ -170,6 +180,22 @@ export function slice(set: LazyValue, buckets: FieldBuckets, example: TlaValue):
   if (set instanceof MembersView && set.contents.split.buckets === buckets && set.only === null)
     return new MembersView(set.contents, [bucket]);
   return new FiniteSet(members(set).filter((member) => buckets.of(member) === bucket));
+}
+
+/** Returns the function `changes`, with the value of `old` in place of each HOLE. A proxy's parts stay unread. */
+export function filledFrom(changes: LazyValue, old: LazyValue): LazyValue {
+  const f = asMapping(changes);
+  if (old instanceof KeyedView && hasKeysOf(old.split.example, f))
+    return new KeyedView(
+      old.split,
+      old.parts,
+      f.values.map((one, at) => (one === HOLE ? old.changes[at] : one)),
+    );
+  const keys = keysOf(f);
+  return new Mapping(
+    f.keys,
+    f.values.map((one, at) => (one === HOLE ? force(apply(old, keys[at])) : one)),
+  );
 }
 
 function changedAt<T>(
@@ -346,6 +372,17 @@ class MembersView extends LazySet {
 
   override unread(): LazyValue {
     return collectionOf(this.contents);
+  }
+
+  /** Two states of one variable, as in `msgs' \ msgs`, can differ only in the buckets that a step has changed. */
+  override beyond(other: LazyValue): LazySet {
+    if (!(other instanceof MembersView && this.isVariable && other.isVariable)) return this;
+    const [{ split, parts, changes }, theirs] = [this.contents, other.contents];
+    if (split !== theirs.split || parts !== theirs.parts) return this;
+    return new MembersView(
+      this.contents,
+      split.buckets.numbers.filter((at) => changes[at] !== theirs.changes[at]),
+    );
   }
 
   setAt(bucket: number): LazyValue {

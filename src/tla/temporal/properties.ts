@@ -19,6 +19,7 @@ import type { Term } from "../terms/term.ts";
 import { drawsIn } from "../uncovered.ts";
 import { decider, type TemporalAssumptions } from "./decide.ts";
 import { and, type Fairness, fair, type LtlFormula } from "./formula.ts";
+import { primedSlotsOf } from "./primed.ts";
 import { formulaReader } from "./read-formula.ts";
 import { safetyOf, safetyTest, stepTest } from "./safety.ts";
 import { hasEventually, implications } from "./trivial.ts";
@@ -59,7 +60,9 @@ export function declareProperties(tla: TlaModel): FrontEndRemark[] {
     const steps = safetyTest(property.term, "steps");
     if (steps !== null) {
       const test = stepTest(tla, safetyTest(property.term, "steps", unchangedFirst)!, steps);
-      add(property, {}, () => model.stepProperty(UNNAMED, test));
+      add(property, { primedSlots: primedSlotsOf(tla, property.term) }, () =>
+        model.stepProperty(UNNAMED, test),
+      );
     }
     // A property may have nothing to check, such as `\A x \in {} : P`. Declare it anyway, so that the report lists it.
     if (others.length === 0 && (initial ?? states ?? steps) === null) add(property, {});

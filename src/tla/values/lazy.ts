@@ -86,6 +86,11 @@ export abstract class LazySet extends Lazy {
     return null;
   }
 
+  /** Returns a subset that may omit members of `other`, without reading them. */
+  beyond(_other: LazyValue): LazySet {
+    return this;
+  }
+
   /** Returns the set with `members` added or removed, or null if that requires listing the set. */
   changed(_members: FiniteSet, _areAdded: boolean): LazyValue | null {
     return null;

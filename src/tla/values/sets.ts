@@ -228,6 +228,8 @@ export function intersection(a: LazyValue, b: LazyValue): LazyValue {
 }
 
 export function difference(a: LazyValue, b: LazyValue): LazyValue {
+  const some = a instanceof LazySet ? a.beyond(b) : a;
+  if (some !== a) return filter(some, (member) => !isIn(member, b));
   const gone = a instanceof LazySet && a.isView && b instanceof LazySet && b.isView ? b.force() : asSet(b);
   return changed(a, gone, false) ?? filter(a, (member) => !isIn(member, b));
 }
