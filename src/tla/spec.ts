@@ -133,6 +133,7 @@ function declare(model: Model, program: Program, { modules, config }: TlaSources
     unused: [...mistakesIn(program, modules), ...trivial, ...unusedIn(program, config)],
     slips: tla.slips,
     encoding: tla.encoding,
+    writeInitial: (writer) => tla.writeInitial(writer),
     subformulas: subformulasOf(tla),
     run: declareRun(tla),
     guesses: () => guessesOf(program, callsOf(tla)),

@@ -139,3 +139,12 @@ Inv == ${invariant}`;
     expect(searched({ text, config: "INVARIANT Inv" }).violated).toEqual(["Inv after 0"]);
   },
 );
+
+test("an initial state whose shape the sample has not seen equals the same state after a step", () => {
+  const text = raw`VARIABLES n, f
+F(k) == IF k \in {2002, 2003} THEN <<k>> ELSE <<0, k % 20>>
+Init == n \in 1..2005 /\ f = F(n)
+Next == n \in 2001..2004 /\ n' = n + 1 /\ f' = F(n')`;
+  expect(modelOf({ text }).slotCount).toBe(4);
+  expect(searched({ text })).toMatchObject({ generated: 2005 + 4, distinct: 2005 });
+});

@@ -8,9 +8,9 @@
 
 import { IntList } from "../../spec/int-list.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
+import type { FrontEnd } from "../../spec/model/front-end.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { INITIAL_PREDICATE } from "../../spec/model/wording.ts";
-import type { Operation } from "../../spec/state/made.ts";
 import { type Outcome, State, type ValueSource } from "../../spec/state/state.ts";
 import type { PartStore } from "../parts/part-store.ts";
 import type { Renaming } from "../symmetry/renamings.ts";
@@ -103,6 +103,7 @@ export class PlainEvaluations {
   readonly #ofAction: PlainSource;
   readonly #before: PlainSource;
   readonly #after: PlainSource;
+  #initial: { readonly words: IntList; readonly count: number } | null = null;
 
   /** Actions and checks share one instance, so that a worker decodes each part only once. */
   static of({ frontEnd }: Model, parts: PartStore): PlainEvaluations | null {
@@ -165,32 +166,26 @@ export class PlainEvaluations {
   }
 
   /**
-   * Returns an initializer's states as part ids; null to take the normal path. There may be millions, so each gets its
-   * array only when the caller reaches it. The assignments that a state shares with the state before are interned once.
+   * Returns the initial states as part ids; null to take the normal path. `blank` has the declared value of each slot.
+   * There may be millions, so each gets its array only when the caller reaches it.
    */
-  initialized(ids: Int32Array, make: (state: State) => Outcome): Iterable<Int32Array> | null {
-    const all = new IntList();
-    const made = ids.slice();
-    const count = plainly("initial", INITIAL_PREDICATE, () => {
-      let before: Operation[] = [];
-      const assigned: number[] = [];
-      let count = 0;
-      for (const state of statesIn(make(this.#ofAction.stateOf(ids, [], null)))) {
-        const operations = State.operationsOf(state);
-        made.set(ids);
-        for (let n = 0; n < operations.length; n++) {
-          const { slot, kind, operand } = operations[n];
-          if (operations[n] !== before[n]) assigned[n] = this.#values.idOf(kind.ordinal, operand);
-          made[slot] = assigned[n];
-        }
-        for (let slot = 0; slot < made.length; slot++) all.push(made[slot]);
-        before = operations;
-        count++;
-        this.#parts.resizeIfNeeded();
-      }
-      return count;
+  initialStates({ writeInitial }: FrontEnd, blank: Int32Array): Iterable<Int32Array> | null {
+    this.#initial ??= plainly("initial", INITIAL_PREDICATE, () => {
+      const rows = { words: new IntList(), count: 0 };
+      const ids = blank.slice();
+      writeInitial({
+        assign: (slot, value) => {
+          ids[slot] = this.#values.idOf(this.#parts.kindAt[slot], value);
+        },
+        end: () => {
+          for (let slot = 0; slot < ids.length; slot++) rows.words.push(ids[slot]);
+          rows.count++;
+          this.#parts.resizeIfNeeded();
+        },
+      });
+      return rows;
     });
-    return count === null ? null : rowsOf(all.items, ids.length, count);
+    return this.#initial && rowsOf(this.#initial.words.items, blank.length, this.#initial.count);
   }
 
   #stepsTo(state: State): number[] {

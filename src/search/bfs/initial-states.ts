@@ -39,7 +39,7 @@ export function eachInitialState(engine: Engine, reversed = false): Iterable<Int
       const slot = variable.firstSlot + n;
       first[slot] = intern(parts, variable, slot, initialPart(variable, slot));
     }
-  const plain = initializers.length === 1 && engine.transitions.plain?.initialized(first, initializers[0]);
+  const plain = engine.transitions.plain?.initialStates(model.frontEnd!, first);
   if (plain) return plain;
   let states: Int32Array[] = [first];
   for (const make of initializers)

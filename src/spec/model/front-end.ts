@@ -59,6 +59,8 @@ export interface FrontEnd {
   readonly slips: Slips;
   readonly run: OfRun;
   readonly encoding: Encoding;
+  /** Lists the initial states for plain evaluations. There may be millions, so no State is made for them. */
+  readonly writeInitial: (writer: InitialWriter) => void;
   readonly subformulas: Subformulas;
   readonly guesses: () => Guesses;
   /** Whether there are several guessed networks. This is cheaper than `guesses`. */
@@ -105,6 +107,12 @@ export interface Encoding {
   areSame(one: unknown, other: unknown): boolean;
   encode(value: unknown): string;
   decode(encoded: string, slot: number): unknown;
+}
+
+/** Receives each state as assignments to the state before it, followed by a call of `end`. */
+export interface InitialWriter {
+  assign(slot: number, value: unknown): void;
+  end(): void;
 }
 
 /** Likely mistakes in a TLA+ spec that can be detected only during a search. */

@@ -21,6 +21,8 @@ export interface SamplingProfile {
   readonly firstStart: VariableValues | undefined;
   /** Returns the initial states, each as often as TLC generates it. */
   initialStates(): readonly VariableValues[];
+  /** Visits the same states, without keeping them. */
+  visitInitial(visit: (state: VariableValues) => void): void;
 }
 
 /** Walks start from one of the first STARTS_MAX initial states. */
@@ -45,13 +47,16 @@ function sampled(program: Program): SamplingProfile {
       shapes: [],
       firstStart: undefined,
       initialStates: () => [[]],
+      visitInitial: (visit) => visit([]),
     };
   const solve = program.compiler.solver(init, [], "initial");
+  const solveUntil = (isLast: (state: VariableValues) => unknown): void =>
+    program.compiler.lastingMisses.watch(() =>
+      solve(null, [], (built) => isLast(valuesIn(program, built)) === true),
+    );
   const first = (count: number): VariableValues[] => {
     const states: VariableValues[] = [];
-    program.compiler.lastingMisses.watch(() =>
-      solve(null, [], (built) => states.push(valuesIn(program, built)) >= count),
-    );
+    solveUntil((state) => states.push(state) >= count);
     return states;
   };
   // Ignore an error here. The search reports it later.
@@ -75,6 +80,7 @@ function sampled(program: Program): SamplingProfile {
       all ??= first(Number.POSITIVE_INFINITY);
       return all;
     },
+    visitInitial: (visit) => (all === null ? solveUntil(visit) : all.forEach(visit)),
   };
 }
 

@@ -3,7 +3,7 @@
 import type { SourceLocation } from "../../spec/call-site.ts";
 import { placing } from "../../spec/call-site.ts";
 import { AssertionFailure, UnsupportedError } from "../../spec/errors.ts";
-import type { TlaView } from "../../spec/model/front-end.ts";
+import type { InitialWriter, TlaView } from "../../spec/model/front-end.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { type OfRun, takesStepsBeforeError } from "../../spec/model/ordered.ts";
 import type { StateView } from "../../spec/state/state.ts";
@@ -14,7 +14,7 @@ import { attempt, BeyondLimits, FalseAssertion, NoValue, refusesSearch } from ".
 import { type NamedTerm, type Program, searchedIn } from "../program.ts";
 import { type Access, accessing, joined, type StepWrites, taken } from "../split/access.ts";
 import { Encoder } from "../split/encoder.ts";
-import { initialStates } from "../split/initial.ts";
+import { initialStates, writingTo } from "../split/initial.ts";
 import { type Fallbacks, fallbacksOf, PartLayout, type VariablePart } from "../split/layout.ts";
 import { distinct, WHOLE } from "../split/shape.ts";
 import { ValueStore } from "../split/stored.ts";
@@ -112,6 +112,10 @@ export class TlaModel {
         this.#run(test, state, null, itemsOf(this.fromStored(bound[PIECE]))),
       );
     });
+  }
+
+  writeInitial(writer: InitialWriter): void {
+    profileOf(this.program).visitInitial(writingTo(this.#layout, writer));
   }
 
   /** Encodes a value in the form that the engine uses for parts and parameter ranges. */

@@ -148,7 +148,7 @@ export class Access implements SplitPartReader {
   }
 }
 
-export function assigned(
+function assigned(
   { parts, store }: PartLayout,
   before: State,
   writes: readonly (readonly [number, TlaValue | null])[],
