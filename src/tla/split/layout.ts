@@ -16,9 +16,10 @@ import { type Id, type IdSet, membersOf } from "../../spec/values/ids.ts";
 import type { Variable } from "../terms/term.ts";
 import { textOf } from "../values/text.ts";
 import { Atom, hasSymmetric, keysOf, Mapping, type TlaValue } from "../values/value.ts";
+import { nothingJoined } from "./joined.ts";
 import { type SplitShape, symmetricIn } from "./shape.ts";
 import type { ValueStore } from "./stored.ts";
-import { type NumberedShape, nothingJoined } from "./views.ts";
+import type { NumberedShape } from "./views.ts";
 
 export interface VariablePart {
   readonly kind: StateVariable;

@@ -5,16 +5,7 @@
 
 import { blanks } from "../values/blanks.ts";
 import { HOLE } from "../values/code.ts";
-import {
-  apply,
-  asMapping,
-  domain,
-  entriesOf,
-  fromEntries,
-  lookUp,
-  positionOf,
-  put,
-} from "../values/functions.ts";
+import { apply, asMapping, domain, entriesOf, lookUp, positionOf, put } from "../values/functions.ts";
 import {
   equals,
   force,
@@ -24,10 +15,11 @@ import {
   type LazyValue,
   type MemberFilter,
 } from "../values/lazy.ts";
-import { isTolerant, setOf } from "../values/order.ts";
+import { setOf } from "../values/order.ts";
 import { difference, isIn, members, union } from "../values/sets.ts";
 import { EMPTY_SET, FiniteSet, keysOf, Mapping, mappingOf, type TlaValue } from "../values/value.ts";
 import type { FieldBuckets } from "./buckets.ts";
+import { type Joined, joinedEntries, joinedOnce, membersIn, membersInAll } from "./joined.ts";
 import { type CollectionKind, hasKeysOf, isCount } from "./shape.ts";
 
 /** A Shape whose parts have been declared and numbered. */
@@ -56,34 +48,6 @@ export interface SplitPartReader {
 export type PartAssignment = readonly [part: number, value: TlaValue];
 
 const UNCHANGED: readonly never[] = [];
-
-/** The value that was last joined from a split variable's parts, and those parts. */
-interface Joined {
-  items: readonly TlaValue[];
-  value: TlaValue;
-}
-
-export const nothingJoined = (): Joined => ({ items: [], value: false });
-
-/**
- * Returns the result of `join`, or the last result if `items` are the same objects. Several actions usually list the
- * same collection in a state, and sorting it again would cost more than the rest of the action.
- */
-function joinedOnce<T extends TlaValue>(last: Joined, items: readonly TlaValue[], join: () => T): T {
-  // An evaluation must fail on incomparable members, so it cannot reuse a value that was joined for printing.
-  if (isTolerant.value) return join();
-  if (!areIdentical(items, last.items)) {
-    last.value = join();
-    last.items = items;
-  }
-  return last.value as T;
-}
-
-function areIdentical(some: readonly TlaValue[], others: readonly TlaValue[]): boolean {
-  if (some.length !== others.length) return false;
-  for (let at = 0; at < some.length; at++) if (some[at] !== others[at]) return false;
-  return true;
-}
 
 export function viewOf(split: NumberedShape, parts: SplitPartReader): LazyValue {
   if (split.kind === "whole") return parts.read(split.part);
@@ -485,22 +449,4 @@ class EntriesView extends FunctionView {
     this.written = joinedOnce(contents.split.whole, items, () => joinedEntries(items));
     return this.written;
   }
-}
-
-function joinedEntries(contents: readonly Mapping[]): Mapping {
-  const all: (readonly [TlaValue, TlaValue])[] = [];
-  for (const content of contents)
-    if (content.values.length > 0) for (const entry of entriesOf(content)) all.push(entry);
-  return fromEntries(all);
-}
-
-function membersInAll(contents: readonly TlaValue[]): TlaValue[] {
-  const all: TlaValue[] = [];
-  for (const content of contents) for (const member of membersIn(content)) all.push(member);
-  return all;
-}
-
-/** Returns the members of a bucket that is a set, or the keys of a bucket that is a function. */
-function membersIn(content: TlaValue): readonly TlaValue[] {
-  return content instanceof Mapping ? keysOf(content) : members(content);
 }
