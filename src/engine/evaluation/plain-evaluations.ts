@@ -6,6 +6,9 @@
  * throws, it is repeated on the normal path. `--audit full` and the cross-check always take the normal path.
  */
 
+import { IntList } from "../../spec/int-list.ts";
+import type { PropertyDefinition } from "../../spec/model/definitions.ts";
+import type { FrontEnd } from "../../spec/model/front-end.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { INITIAL_PREDICATE } from "../../spec/model/wording.ts";
 import { type Outcome, State, type ValueSource } from "../../spec/state/state.ts";
@@ -100,6 +103,7 @@ export class PlainEvaluations {
   readonly #ofAction: PlainSource;
   readonly #before: PlainSource;
   readonly #after: PlainSource;
+  #initial: { readonly words: IntList; readonly count: number } | null = null;
 
   /** Actions and checks share one instance, so that a worker decodes each part only once. */
   static of({ frontEnd }: Model, parts: PartStore): PlainEvaluations | null {
@@ -149,22 +153,39 @@ export class PlainEvaluations {
     return { result, reads, readsOrder: readsOrder() };
   }
 
+  /** Evaluates an atom of a temporal formula. Unlike a step property, it is not told which slots are unchanged. */
+  atom(of: PropertyDefinition, before: Int32Array, after: Int32Array): PlainEvaluation<boolean> {
+    const reads: number[] = [];
+    const [from, to] = [this.#before.stateOf(before, reads, null), this.#after.stateOf(after, reads, null)];
+    return { result: plainly("step", of.name, () => of.step(from, to, {})), reads, readsOrder: readsOrder() };
+  }
+
   /** Returns a state for a compiled function whose reads do not matter. It is valid until the next evaluation. */
   stateOf(ids: Int32Array): State {
     return this.#before.stateOf(ids, [], null);
   }
 
-  /** Returns an initializer's states as part ids, interning them one at a time; null to take the normal path. */
-  initialized(ids: Int32Array, make: (state: State) => Outcome): Int32Array[] | null {
-    return plainly("initial", INITIAL_PREDICATE, () =>
-      Array.from(statesIn(make(this.#ofAction.stateOf(ids, [], null))), (state) => {
-        const made = ids.slice();
-        const steps = this.#stepsTo(state);
-        for (let n = 0; n < steps.length; n += 2) made[steps[n]] = -1 - steps[n + 1];
-        this.#parts.resizeIfNeeded();
-        return made;
-      }),
-    );
+  /**
+   * Returns the initial states as part ids; null to take the normal path. `blank` has the declared value of each slot.
+   * There may be millions, so each gets its array only when the caller reaches it.
+   */
+  initialStates({ writeInitial }: FrontEnd, blank: Int32Array): Iterable<Int32Array> | null {
+    this.#initial ??= plainly("initial", INITIAL_PREDICATE, () => {
+      const rows = { words: new IntList(), count: 0 };
+      const ids = blank.slice();
+      writeInitial({
+        assign: (slot, value) => {
+          ids[slot] = this.#values.idOf(this.#parts.kindAt[slot], value);
+        },
+        end: () => {
+          for (let slot = 0; slot < ids.length; slot++) rows.words.push(ids[slot]);
+          rows.count++;
+          this.#parts.resizeIfNeeded();
+        },
+      });
+      return rows;
+    });
+    return this.#initial && rowsOf(this.#initial.words.items, blank.length, this.#initial.count);
   }
 
   #stepsTo(state: State): number[] {
@@ -179,6 +200,10 @@ export class PlainEvaluations {
 function plainly<T>(kind: FunctionKind, name: string, body: () => T): T | null {
   const made = call(kind, name, [], body);
   return made instanceof Thrown ? null : made;
+}
+
+function* rowsOf(words: Int32Array, width: number, count: number): Generator<Int32Array> {
+  for (let row = 0; row < count; row++) yield words.slice(row * width, (row + 1) * width);
 }
 
 function statesIn(outcome: Outcome): Iterable<State> {

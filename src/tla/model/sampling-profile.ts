@@ -13,16 +13,23 @@ import { splitActions, type TlaAction } from "./split.ts";
 export interface SamplingProfile {
   readonly actions: readonly TlaAction[];
   readonly sample: readonly VariableValues[];
+  /** The states by which actions are divided. All else uses `sample`, on which the form of a checkpoint depends. */
+  readonly actionSample: readonly VariableValues[];
   /** Indexed by variable. */
   readonly shapes: readonly SplitShape[];
   /** Undefined if there is no initial state, or if one of the first has an error. */
   readonly firstStart: VariableValues | undefined;
   /** Returns the initial states, each as often as TLC generates it. */
   initialStates(): readonly VariableValues[];
+  /** Visits the same states, without keeping them. */
+  visitInitial(visit: (state: VariableValues) => void): void;
 }
 
 /** Walks start from one of the first STARTS_MAX initial states. */
 const STARTS_MAX = 2000;
+
+/** A sample with fewer states cannot show which pieces of an action get more cache hits than the whole. */
+const SAMPLE_MIN = 50;
 
 const profiles = new WeakMap<Program, SamplingProfile>();
 
@@ -33,13 +40,23 @@ export function profileOf(program: Program): SamplingProfile {
 function sampled(program: Program): SamplingProfile {
   const { init, next } = program;
   if (init === null || next === null)
-    return { actions: [], sample: [], shapes: [], firstStart: undefined, initialStates: () => [[]] };
+    return {
+      actions: [],
+      sample: [],
+      actionSample: [],
+      shapes: [],
+      firstStart: undefined,
+      initialStates: () => [[]],
+      visitInitial: (visit) => visit([]),
+    };
   const solve = program.compiler.solver(init, [], "initial");
+  const solveUntil = (isLast: (state: VariableValues) => unknown): void =>
+    program.compiler.lastingMisses.watch(() =>
+      solve(null, [], (built) => isLast(valuesIn(program, built)) === true),
+    );
   const first = (count: number): VariableValues[] => {
     const states: VariableValues[] = [];
-    program.compiler.lastingMisses.watch(() =>
-      solve(null, [], (built) => states.push(valuesIn(program, built)) >= count),
-    );
+    solveUntil((state) => states.push(state) >= count);
     return states;
   };
   // Ignore an error here. The search reports it later.
@@ -47,6 +64,8 @@ function sampled(program: Program): SamplingProfile {
   let all = starts !== null && starts.length < STARTS_MAX ? starts : null;
   const actions = splitActions(program, next);
   const sample = sampleOf(program, actions, starts ?? []);
+  // Walks end early if most successors of a large action change nothing, or violate a constraint.
+  const larger = sample.length < SAMPLE_MIN ? sampleOf(program, actions, starts ?? [], true) : sample;
   const columns = program.variables.map(({ index }) => [
     ...new Set([...sample, ...(starts ?? [])].map((state) => state[index])),
   ]);
@@ -54,12 +73,14 @@ function sampled(program: Program): SamplingProfile {
   return {
     actions,
     sample,
+    actionSample: larger.length < SAMPLE_MIN ? sample : larger,
     shapes: columns.map((values) => shapeOf(values)),
     firstStart: starts?.[0],
     initialStates() {
       all ??= first(Number.POSITIVE_INFINITY);
       return all;
     },
+    visitInitial: (visit) => (all === null ? solveUntil(visit) : all.forEach(visit)),
   };
 }
 

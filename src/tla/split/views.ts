@@ -4,7 +4,8 @@
  */
 
 import { blanks } from "../values/blanks.ts";
-import { domain, entriesOf, fromEntries, lookUp, positionOf, put } from "../values/functions.ts";
+import { HOLE } from "../values/code.ts";
+import { apply, asMapping, domain, entriesOf, lookUp, positionOf, put } from "../values/functions.ts";
 import {
   equals,
   force,
@@ -14,10 +15,11 @@ import {
   type LazyValue,
   type MemberFilter,
 } from "../values/lazy.ts";
-import { isTolerant, setOf } from "../values/order.ts";
+import { setOf } from "../values/order.ts";
 import { difference, isIn, members, union } from "../values/sets.ts";
 import { EMPTY_SET, FiniteSet, keysOf, Mapping, mappingOf, type TlaValue } from "../values/value.ts";
 import type { FieldBuckets } from "./buckets.ts";
+import { type Joined, joinedEntries, joinedOnce, membersIn, membersInAll } from "./joined.ts";
 import { type CollectionKind, hasKeysOf, isCount } from "./shape.ts";
 
 /** A Shape whose parts have been declared and numbered. */
@@ -46,34 +48,6 @@ export interface SplitPartReader {
 export type PartAssignment = readonly [part: number, value: TlaValue];
 
 const UNCHANGED: readonly never[] = [];
-
-/** The value that was last joined from a split variable's parts, and those parts. */
-interface Joined {
-  items: readonly TlaValue[];
-  value: TlaValue;
-}
-
-export const nothingJoined = (): Joined => ({ items: [], value: false });
-
-/**
- * Returns the result of `join`, or the last result if `items` are the same objects. Several actions usually list the
- * same collection in a state, and sorting it again would cost more than the rest of the action.
- */
-function joinedOnce<T extends TlaValue>(last: Joined, items: readonly TlaValue[], join: () => T): T {
-  // An evaluation must fail on incomparable members, so it cannot reuse a value that was joined for printing.
-  if (isTolerant.value) return join();
-  if (!areIdentical(items, last.items)) {
-    last.value = join();
-    last.items = items;
-  }
-  return last.value as T;
-}
-
-function areIdentical(some: readonly TlaValue[], others: readonly TlaValue[]): boolean {
-  if (some.length !== others.length) return false;
-  for (let at = 0; at < some.length; at++) if (some[at] !== others[at]) return false;
-  return true;
-}
 
 export function viewOf(split: NumberedShape, parts: SplitPartReader): LazyValue {
   if (split.kind === "whole") return parts.read(split.part);
@@ -170,6 +144,22 @@ export function slice(set: LazyValue, buckets: FieldBuckets, example: TlaValue):
   if (set instanceof MembersView && set.contents.split.buckets === buckets && set.only === null)
     return new MembersView(set.contents, [bucket]);
   return new FiniteSet(members(set).filter((member) => buckets.of(member) === bucket));
+}
+
+/** Returns the function `changes`, with the value of `old` in place of each HOLE. A proxy's parts stay unread. */
+export function filledFrom(changes: LazyValue, old: LazyValue): LazyValue {
+  const f = asMapping(changes);
+  if (old instanceof KeyedView && hasKeysOf(old.split.example, f))
+    return new KeyedView(
+      old.split,
+      old.parts,
+      f.values.map((one, at) => (one === HOLE ? old.changes[at] : one)),
+    );
+  const keys = keysOf(f);
+  return new Mapping(
+    f.keys,
+    f.values.map((one, at) => (one === HOLE ? force(apply(old, keys[at])) : one)),
+  );
 }
 
 function changedAt<T>(
@@ -348,6 +338,17 @@ class MembersView extends LazySet {
     return collectionOf(this.contents);
   }
 
+  /** Two states of one variable, as in `msgs' \ msgs`, can differ only in the buckets that a step has changed. */
+  override beyond(other: LazyValue): LazySet {
+    if (!(other instanceof MembersView && this.isVariable && other.isVariable)) return this;
+    const [{ split, parts, changes }, theirs] = [this.contents, other.contents];
+    if (split !== theirs.split || parts !== theirs.parts) return this;
+    return new MembersView(
+      this.contents,
+      split.buckets.numbers.filter((at) => changes[at] !== theirs.changes[at]),
+    );
+  }
+
   setAt(bucket: number): LazyValue {
     const content = this.contents.item(bucket);
     return content instanceof Mapping ? domain(content) : content;
@@ -448,22 +449,4 @@ class EntriesView extends FunctionView {
     this.written = joinedOnce(contents.split.whole, items, () => joinedEntries(items));
     return this.written;
   }
-}
-
-function joinedEntries(contents: readonly Mapping[]): Mapping {
-  const all: (readonly [TlaValue, TlaValue])[] = [];
-  for (const content of contents)
-    if (content.values.length > 0) for (const entry of entriesOf(content)) all.push(entry);
-  return fromEntries(all);
-}
-
-function membersInAll(contents: readonly TlaValue[]): TlaValue[] {
-  const all: TlaValue[] = [];
-  for (const content of contents) for (const member of membersIn(content)) all.push(member);
-  return all;
-}
-
-/** Returns the members of a bucket that is a set, or the keys of a bucket that is a function. */
-function membersIn(content: TlaValue): readonly TlaValue[] {
-  return content instanceof Mapping ? keysOf(content) : members(content);
 }
