@@ -14,8 +14,10 @@ const FLAGS = [
   "--no-turbo-loop-peeling",
   // The first values of a search are all cached, so V8 would allocate all later ones in the old generation too.
   "--no-allocation-site-pretenuring",
-  // V8 tries a faster compiler first, so the slow one can wait ten times as long.
-  "--invocation-count-for-turbofan=30000",
+  // V8 tries a faster compiler first, so the slow one can wait forty times as long.
+  "--invocation-count-for-turbofan=120000",
+  // By default, even a tiny check would pay for a full collection.
+  "--initial-old-space-size=128",
 ];
 
 export function tuneCompiler(): void {
