@@ -17,7 +17,7 @@ const FLAGS = [
   // V8 tries a faster compiler first, so the slow one can wait forty times as long.
   "--invocation-count-for-turbofan=120000",
   // By default, even a tiny check would pay for a full collection.
-  "--initial-old-space-size=128",
+  "--initial-old-space-size=64",
 ];
 
 export function tuneCompiler(): void {
