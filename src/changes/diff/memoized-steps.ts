@@ -26,10 +26,7 @@ export interface NumberedSuccessor extends Successor {
 }
 
 /** The cached result of an action instance. It is valid in every state in which the action reads the same values. */
-interface Memoized {
-  readonly outcomes: readonly (ActionOutcome & { readonly text: string })[];
-  /** Whether a bound blocked an outcome. */
-}
+type Memoized = readonly (ActionOutcome & { readonly text: string })[];
 
 /**
  * A node of a decision tree. There is no flat cache key, because the next slot that an action reads depends on the
@@ -79,8 +76,7 @@ export class MemoizedSteps {
     const successors: NumberedSuccessor[] = [];
     const from = this.partsOf(numbers);
     for (const instance of this.#stepper.instances) {
-      const { outcomes } = this.#outcomesOf(instance, numbers);
-      for (const outcome of outcomes) {
+      for (const outcome of this.#outcomesOf(instance, numbers)) {
         const applied = this.#apply(numbers, outcome.operations);
         if (applied !== NOT_POSSIBLE) {
           const ignored = this.#dropIgnored(applied);
@@ -115,7 +111,7 @@ export class MemoizedSteps {
   }
 
   #evaluate(instance: Instance, numbers: Numbers, recorder: Recorder): Memoized {
-    const outcomes: Memoized["outcomes"][number][] = [];
+    const outcomes: Memoized[number][] = [];
     const partAt = (slot: number): unknown => this.#values[numbers[slot]];
     if (instance.action.receive !== null) recorder.note(0, instance.slot, null);
     for (const message of messagesFor(instance, partAt)) {
@@ -123,7 +119,7 @@ export class MemoizedSteps {
       for (const outcome of evaluation.outcomes)
         outcomes.push({ ...outcome, text: actionText(instance, outcome.argument) });
     }
-    return { outcomes };
+    return outcomes;
   }
 
   #apply(numbers: Numbers, operations: readonly Operation[]): number[] | typeof NOT_POSSIBLE {

@@ -39,16 +39,15 @@ export interface ProgressOptions {
   readonly estimate?: boolean;
   /** The name of the search, if there are several. */
   readonly name?: string | null;
-  readonly now?: () => number;
 }
 
 /** Returns a progress display on `stream`. If `stream` is null, the display prints nothing. */
 export function progressLine(
   stream: ProgressStream | null,
-  { estimate = true, name = null, now = () => performance.now() }: ProgressOptions = {},
+  { estimate = true, name = null }: ProgressOptions = {},
 ): ProgressLine {
   if (stream === null) return { show() {}, clear() {} };
-  const options = { estimate, name, now };
+  const options = { estimate, name };
   const lines = stream.isTTY === true ? movingLine(stream, options) : plainLines(stream, options);
   return withFailures(stream, withNotices(stream, lines), name);
 }
@@ -113,10 +112,7 @@ function withFailures(stream: ProgressStream, lines: ProgressLine, name: string 
   };
 }
 
-function movingLine(
-  stream: ProgressStream,
-  { estimate, name, now }: Required<ProgressOptions>,
-): ProgressLine {
+function movingLine(stream: ProgressStream, { estimate, name }: Required<ProgressOptions>): ProgressLine {
   const speedAt = speedometer();
   let draw: { (text: string): void; clear(): void } | null = null;
   let loading = false;
@@ -129,8 +125,8 @@ function movingLine(
           draw = lines;
         });
       loading = true;
-      if (draw === null || now() - shownAt < INTERVAL_MS) return;
-      shownAt = now();
+      if (draw === null || performance.now() - shownAt < INTERVAL_MS) return;
+      shownAt = performance.now();
       draw(fitted(name ?? progress.row, progressText(progress, estimate ? speed : 0), roomOf(stream)));
     },
     clear() {

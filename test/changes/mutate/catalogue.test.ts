@@ -19,13 +19,11 @@ function specWith(tried: number[]): MutableSpec {
 test("a catalogue that is cut short has the nearest mutants, and a later run completes it", async () => {
   const tried: number[] = [];
   const distanceOf = (mutant: number) => Math.abs(mutant - 4);
-  const earlier = await catalogueOf(specWith(tried), "all", {
+  const earlier = await catalogueOf(specWith(tried), {
     distanceOf,
     mayContinue: (count) => count < 3,
   });
   expect([tried, earlier.triedCount, earlier.untried]).toEqual([[4, 3, 5], 3, [2, 1, 0]]);
-  expect(await catalogueOf(specWith(tried), "all", { earlier })).toEqual(
-    await catalogueOf(specWith([]), "all"),
-  );
+  expect(await catalogueOf(specWith(tried), { earlier })).toEqual(await catalogueOf(specWith([])));
   expect(tried).toHaveLength(6);
 });

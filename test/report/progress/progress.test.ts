@@ -1,4 +1,4 @@
-import { expect, test, vi } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { progressLine, progressText } from "../../../src/report/progress/progress.ts";
 import type { Progress } from "../../../src/search/result.ts";
 
@@ -30,9 +30,11 @@ const shrinking = (changes: Partial<Progress> = {}): Progress =>
 function stream(isTTY: boolean, options: { columns?: number; estimate?: boolean; name?: string } = {}) {
   const written: string[] = [];
   const time = { now: 0 };
+  const clock = vi.spyOn(performance, "now").mockImplementation(() => time.now);
+  onTestFinished(() => clock.mockRestore());
   const line = progressLine(
     { isTTY, columns: options.columns ?? 80, write: (text) => written.push(text) },
-    { now: () => time.now, estimate: options.estimate ?? true, name: options.name ?? null },
+    { estimate: options.estimate ?? true, name: options.name ?? null },
   );
   return { written, time, line };
 }
@@ -140,9 +142,8 @@ test("without a terminal, a plain line is printed every 30 seconds, but not at t
 
 test("without a stream, no progress is printed, however long the search takes", () => {
   const writes = [process.stdout, process.stderr].map((output) => vi.spyOn(output, "write"));
-  let seconds = 0;
-  const line = progressLine(null, { now: () => 1000 * seconds });
-  for (; seconds <= 3600; seconds += 600) line.show(progress({ seconds }));
+  const line = progressLine(null);
+  for (let seconds = 0; seconds <= 3600; seconds += 600) line.show(progress({ seconds }));
   line.clear();
   const written = writes.flatMap((write) => write.mock.calls);
   vi.restoreAllMocks();

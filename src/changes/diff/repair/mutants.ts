@@ -93,7 +93,7 @@ async function weakerAmong(
 ): Promise<UnplacedChange[]> {
   if (properties.length === 0) return [];
   const names = properties.map(({ name }) => name);
-  const catalogue = await catalogueOf(comparison.old, "all");
+  const catalogue = await catalogueOf(comparison.old);
   const judgements = await judgeProperties(comparison, catalogue, {
     names,
     comparable,

@@ -13,26 +13,25 @@ const INTERVAL_SECONDS = 300;
 interface Options {
   readonly checkCount: number;
   readonly isVerbose: boolean;
-  readonly now?: () => number;
 }
 
 export function progressOf(
   stream: ProgressStream,
   check: Pick<CiCheck, "index" | "name" | "maxDepth">,
-  { checkCount, isVerbose, now = () => performance.now() }: Options,
+  { checkCount, isVerbose }: Options,
 ): ProgressLine {
   const name = logLine(`check ${check.index + 1} of ${checkCount}, ${check.name}`);
   // maxDepth ends the search at a known depth, so an estimate of the remaining levels would be wrong.
   const detailed = progressLine(stream, { name, estimate: check.maxDepth === undefined });
   if (stream.isTTY === true || isVerbose) return detailed;
   // The time in a progress update starts again when the check falls back to bounds.
-  const startedAt = now();
+  const startedAt = performance.now();
   let dueSeconds = FIRST_SECONDS;
   return {
     show(progress) {
       // The command that repeats a failure must reach the log, even if the job is killed while its trace shrinks.
       if (progress.found !== undefined) return detailed.show(progress);
-      const seconds = (now() - startedAt) / 1000;
+      const seconds = (performance.now() - startedAt) / 1000;
       if (seconds < dueSeconds) return;
       dueSeconds = seconds + INTERVAL_SECONDS;
       const lines = hang("", `${name}: ${workInWords(progress)} after ${clock(seconds)}`, WIDTH);

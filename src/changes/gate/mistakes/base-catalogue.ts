@@ -29,7 +29,7 @@ export async function baseCatalogue({ comparison, probed, run }: MutantTrial): P
     return performance.now() < began + TIME_SHARE * (run.endsAt - began);
   };
   const distanceOf = (mutant: number): number => comparison.distanceToEdit(mutant);
-  const catalogue = await catalogueOf(comparison.old, "all", { earlier, distanceOf, mayContinue });
+  const catalogue = await catalogueOf(comparison.old, { earlier, distanceOf, mayContinue });
   if (key !== null) cache!.write(key, catalogue);
   return catalogue;
 }

@@ -1,6 +1,6 @@
 /** Lists the mistakes that the checks of a spec catch: the mutants of its rules that fail, each with its witnesses. */
 import type { MutableSpec } from "./mutable-spec.ts";
-import { type FailureName, isSameFailure, type Wanted, type Witness } from "./witness.ts";
+import { type FailureName, isSameFailure, type Witness } from "./witness.ts";
 
 /** A larger spec gets an even sample of its mutants. */
 const MUTANTS_MAX = 200;
@@ -39,16 +39,15 @@ export interface CataloguePlan {
 /** A failure that the spec has without a mutant never counts. */
 export async function catalogueOf(
   spec: MutableSpec,
-  wanted: Wanted,
   { earlier, distanceOf = () => 0, mayContinue = () => true }: CataloguePlan = {},
 ): Promise<Catalogue> {
   const all = await spec.mutantsOfRules();
   const tried = evenSample(all, MUTANTS_MAX);
-  const models = await spec.models(wanted);
+  const models = await spec.models("all");
   const own: Witness[] = [];
   const searchedWhole = new Map<number, readonly number[]>();
   for (const model of models) {
-    own.push(...(await spec.seek({ model, inRules: null }, wanted)).witnesses);
+    own.push(...(await spec.seek({ model, inRules: null }, "all")).witnesses);
     const size = await spec.sizeOf(model);
     searchedWhole.set(model, size === null ? [] : evenSample(tried, Math.floor(WHOLE_WORK_MAX / size.work)));
   }
@@ -57,7 +56,7 @@ export async function catalogueOf(
   const untried = (earlier?.untried ?? tried).toSorted((a, b) => distances.get(a)! - distances.get(b)!);
   while (untried.length > 0 && mayContinue(tried.length - untried.length, tried.length)) {
     const mutant = untried.shift()!;
-    const witnesses = await witnessesOf(spec, mutant, { searchedWhole, wanted, own });
+    const witnesses = await witnessesOf(spec, mutant, { searchedWhole, own });
     if (witnesses.length > 0) mistakes.push({ mutant, witnesses });
   }
   mistakes.sort((a, b) => a.mutant - b.mutant);
@@ -67,7 +66,6 @@ export async function catalogueOf(
 interface SearchPlan {
   /** For each model: the mutants that get a whole search in it. */
   readonly searchedWhole: ReadonlyMap<number, readonly number[]>;
-  readonly wanted: Wanted;
   /** The failures without a mutant. */
   readonly own: readonly FailureName[];
 }
@@ -75,15 +73,15 @@ interface SearchPlan {
 async function witnessesOf(
   spec: MutableSpec,
   mutant: number,
-  { searchedWhole, wanted, own }: SearchPlan,
+  { searchedWhole, own }: SearchPlan,
 ): Promise<ModelWitness[]> {
   const found: ModelWitness[] = [];
   const isNew = (witness: Witness): boolean => ![...own, ...found].some((one) => isSameFailure(one, witness));
   for (const [model, whole] of searchedWhole) {
     const probe = { model, inRules: mutant };
     const { witnesses } = await (whole.includes(mutant)
-      ? spec.seek(probe, wanted)
-      : spec.sample(probe, wanted));
+      ? spec.seek(probe, "all")
+      : spec.sample(probe, "all"));
     found.push(...witnesses.filter(isNew).map((witness) => ({ ...witness, model })));
   }
   return found;

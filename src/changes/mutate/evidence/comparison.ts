@@ -3,7 +3,7 @@ import type { Catalogue, CaughtMutant, ModelWitness } from "./catalogue.ts";
 import type { FormerNames } from "./former-names.ts";
 import type { MutableSpec } from "./mutable-spec.ts";
 import { pairedMutants } from "./pairing.ts";
-import type { FailureName, QuickSearchResult, TakenSteps, Wanted, WitnessStep } from "./witness.ts";
+import type { FailureName, QuickSearchResult, Wanted, WitnessStep } from "./witness.ts";
 
 /** A search in the new version gets this many times the work that has found the failure in the old one. */
 const EFFORT = 5;
@@ -77,19 +77,17 @@ export class MutantComparison {
     return (await this.now.models(wanted)).sort((a, b) => Number(b === own) - Number(a === own));
   }
 
-  /** Takes the steps of a witness in each new model, until the mutant fails. Returns that result, or else the first. */
-  async replay(
+  /** Whether the mutant fails along the steps of a witness in one of the new models. */
+  async failsAlong(
     mutant: number,
     witness: ModelWitness & { readonly steps: readonly WitnessStep[] },
     wanted: Wanted,
-  ): Promise<(TakenSteps & { readonly model: number }) | null> {
-    let first = null;
+  ): Promise<boolean> {
     for (const model of await this.modelsFor(witness, wanted)) {
       const followed = await this.now.take({ model, inRules: mutant }, wanted, witness.steps);
-      if (followed?.failure) return { ...followed, model };
-      first ??= followed && { ...followed, model };
+      if (followed?.failure) return true;
     }
-    return first;
+    return false;
   }
 
   /**

@@ -62,7 +62,7 @@ async function failsAsBefore(
   { partner, witnesses }: PairedMistake,
 ): Promise<boolean> {
   for (const witness of witnesses.filter(hasSteps))
-    if ((await comparison.replay(partner, witness, "first"))?.failure) return true;
+    if (await comparison.failsAlong(partner, witness, "first")) return true;
   return false;
 }
 
@@ -90,8 +90,7 @@ export async function mistakeOfEmptied(
     .filter(({ witness }) => isSameFailure(witness, failure) && !witness.isGoal)
     .sort((a, b) => lengthOf(a.witness) - lengthOf(b.witness));
   for (const { mistake, witness } of caught)
-    if (hasSteps(witness) && (await comparison.replay(mistake.partner, witness, wanted))?.failure)
-      return null;
+    if (hasSteps(witness) && (await comparison.failsAlong(mistake.partner, witness, wanted))) return null;
   const tried = caught.slice(0, HANDFUL);
   let isComplete = true;
   for (const { mistake, witness } of tried) {

@@ -1,5 +1,5 @@
 /** The table of `dscheck ci`, the lines below it, and its progress in a pipe. */
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { ciRowLines } from "../../../../src/changes/gate/gate-text.ts";
 import { footnoteLines } from "../../../../src/changes/gate/log/footnotes.ts";
 import { progressOf } from "../../../../src/changes/gate/log/progress.ts";
@@ -51,7 +51,8 @@ test("each assumption is listed once, even if the checks combine it with differe
 test("a pipe gets a line after a minute, and then one every five minutes", () => {
   const written: string[] = [];
   let seconds = 0;
-  const options = { checkCount: 2, isVerbose: false, now: () => 1000 * seconds };
+  using _clock = vi.spyOn(performance, "now").mockImplementation(() => 1000 * seconds);
+  const options = { checkCount: 2, isVerbose: false };
   const line = progressOf({ write: (text) => written.push(text) }, { index: 0, name: "basic" }, options);
   for (; seconds < 600; seconds++) line.show({ distinct: seconds, queued: 5 } as Progress);
   expect(written).toEqual([
