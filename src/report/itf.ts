@@ -185,6 +185,11 @@ export function copiesIn(content: Itf = null): readonly Itf[] {
   return counted.flatMap(([message, count]) => Array(typeof count === "number" ? count : 1).fill(message));
 }
 
+/** Whether `path` is `whole`, or leads into it. */
+export function isPartOf(path: string, whole: string): boolean {
+  return path === whole || path.startsWith(`${whole}.`) || path.startsWith(`${whole}[`);
+}
+
 /** Returns the path of a variable's value for one node or pair of nodes: `server[n1]`, `channel[n1->n2]`. */
 export function partPath(variable: string, owner: Itf): string {
   return `${variable}[${ownerText(owner)}]`;

@@ -7,6 +7,7 @@ import { unmatched } from "../../base/maps.ts";
 import type { EffectDifference, Itf, TraceMessage } from "../../engine/step/trace.ts";
 import {
   fieldText,
+  isPartOf,
   listItems,
   mapEntries,
   partPath,
@@ -64,8 +65,7 @@ export function isOmittedWrite({ before, actual }: ValueDifference): boolean {
 
 /** Whether two paths are equal, or one leads into the other. */
 export function overlap(one: string, other: string): boolean {
-  const [outer, inner] = one.length < other.length ? [one, other] : [other, one];
-  return inner === outer || inner.startsWith(`${outer}.`) || inner.startsWith(`${outer}[`);
+  return isPartOf(one, other) || isPartOf(other, one);
 }
 
 /** Pairs the messages that only one version sends, by their receivers. */

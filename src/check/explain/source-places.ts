@@ -1,5 +1,6 @@
 import { isOfAction, type Violation } from "../../engine/step/trace.ts";
 import type { RunInfo } from "../../report/run-info.ts";
+import type { ToleratedStall } from "../../search/methods/simulation-result.ts";
 import type { Bottleneck, SearchFailure, SearchResult } from "../../search/result.ts";
 import { stackInSource } from "../debug/source-stack.ts";
 import type { Bundle } from "../load/bundle.ts";
@@ -18,16 +19,13 @@ export function withSourcePlaces(result: SearchResult, run: RunInfo, bundled: Bu
     ...(violation.stack && { stack: stackInSource(violation.stack, bundled) }),
     trace: stepsInSource(violation.trace, bundled),
   });
+  const toleratedInSource = (one: ToleratedStall) => ({ ...one, violation: inSource(one.violation) });
   const { failure, symmetryOff, reduce, bottleneck } = result;
   return {
     ...result,
     violations: result.violations.map(inSource),
-    ...(result.ruleWarnings && {
-      ruleWarnings: result.ruleWarnings.map((one) => ({ ...one, violation: inSource(one.violation) })),
-    }),
-    ...(result.noProgress && {
-      noProgress: result.noProgress.map((one) => ({ ...one, violation: inSource(one.violation) })),
-    }),
+    ...(result.ruleWarnings && { ruleWarnings: result.ruleWarnings.map(toleratedInSource) }),
+    ...(result.noProgress && { noProgress: result.noProgress.map(toleratedInSource) }),
     ...(result.findings && {
       findings: result.findings.map((one) => ({
         ...one,

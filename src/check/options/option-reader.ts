@@ -14,7 +14,7 @@ import { didYouMean } from "../../spec/did-you-mean.ts";
 import { asAmount } from "../../spec/faults/amounts.ts";
 import { faultOfMessageFields } from "../../spec/front-end/guesses.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
-import { type Expectation, OUTCOMES } from "../errors/exit-code.ts";
+import { type Expectation, expectationOf, OUTCOMES } from "../errors/exit-code.ts";
 import { type Caller, type GivenParameter, labelOf, type OptionName } from "./option-table.ts";
 import {
   choiceOf,
@@ -186,15 +186,13 @@ export class OptionReader {
   expectation(key: OptionName): Expectation | null {
     const given = this.raw[key];
     if (given === undefined) return null;
-    const [word, ...rest] = String(given).split(":");
-    const outcome = OUTCOMES.find((known) => known === word);
-    const name = rest.length === 0 ? null : rest.join(":");
-    if (outcome === undefined)
-      throw this.wrong(key, `unknown outcome ${show(word)}${didYouMean(word, OUTCOMES)}`);
+    const { outcome, name, text } = expectationOf(String(given));
+    if (!OUTCOMES.includes(outcome))
+      throw this.wrong(key, `unknown outcome ${show(outcome)}${didYouMean(outcome, OUTCOMES)}`);
     if (name === "" || (name !== null && !["violated", "no-progress", "unreached"].includes(outcome)))
       throw wrongOption(
         `${this.label(key)} ${given}: expected ${OUTCOMES.join(", ")}, violated:NAME, no-progress:NAME or unreached:NAME`,
       );
-    return { outcome, name, text: String(given) };
+    return { outcome, name, text };
   }
 }

@@ -265,6 +265,10 @@ export function checkReport(
 ): CheckReport {
   const { kind, bounds, faults, notChecked, assumed } = conclusionOf(run, result);
   const allAssumed = assumptionsOf(run, result);
+  const reportedTolerated = ({ violation, ...where }: ToleratedStall) => ({
+    ...reportedViolation(violation, run, fullStates),
+    ...where,
+  });
   return {
     dscheck: run.version,
     schemaVersion: SCHEMA_VERSION,
@@ -329,18 +333,8 @@ export function checkReport(
     ...(result.simulation && { simulation: result.simulation }),
     ...(result.unconfirmed && { unconfirmed: result.unconfirmed }),
     ...(result.noEvidence && { noEvidence: result.noEvidence }),
-    ...(result.noProgress && {
-      noProgress: result.noProgress.map(({ violation, ...where }) => ({
-        ...reportedViolation(violation, run, fullStates),
-        ...where,
-      })),
-    }),
-    ...(result.ruleWarnings && {
-      ruleWarnings: result.ruleWarnings.map(({ violation, ...where }) => ({
-        ...reportedViolation(violation, run, fullStates),
-        ...where,
-      })),
-    }),
+    ...(result.noProgress && { noProgress: result.noProgress.map(reportedTolerated) }),
+    ...(result.ruleWarnings && { ruleWarnings: result.ruleWarnings.map(reportedTolerated) }),
     ...(result.findings && { findings: result.findings.map((one) => reportedFinding(one, run, fullStates)) }),
     ...(result.unmatchedKnown && { unmatchedKnown: result.unmatchedKnown }),
     expected: ending.expected,

@@ -2,9 +2,7 @@
 import { keepingWhole } from "../../base/text/layout.ts";
 import { type DoubtFields, type DoubtLine, doubtsWithFailure } from "../doubts.ts";
 import { labelled } from "./labels.ts";
-import type { TextOptions } from "./trace-text.ts";
-
-type Style = Pick<TextOptions, "paint" | "width">;
+import type { Style } from "./style.ts";
 
 /** `lines` is the wording of `fields`. */
 export function doubtLines(

@@ -6,18 +6,14 @@ import { loopText, repeats } from "../lasso.ts";
 import { notation } from "../notation.ts";
 import type { RunInfo } from "../run-info.ts";
 import { stackLines } from "./stack-text.ts";
-import type { Paint } from "./style.ts";
+import type { Style } from "./style.ts";
 import { ORIGIN_IN_WORDS, type TraceOrigin } from "./trace-origin.ts";
 
 /** Returns the headline, the meaning of the property, and the message of an error. A verdict has the first and the last. */
 export function failureLines(
   violation: Violation,
   { meanings }: Pick<RunInfo, "meanings">,
-  {
-    paint,
-    width,
-    omitsHeadline,
-  }: { readonly paint: Paint; readonly width: number; readonly omitsHeadline?: boolean },
+  { paint, width, omitsHeadline }: Style & { readonly omitsHeadline?: boolean },
 ): string[] {
   const { kind, message, trace, falseConjunct } = violation;
   const isSaid = omitsHeadline === true && trace.length > 0;

@@ -9,7 +9,7 @@ import { hang } from "../../base/text/layout.ts";
 import { inLine, unlikeCommand } from "../../base/text/printable.ts";
 import { namesText } from "../broadcasts.ts";
 import type { NodeTable, NodeTableRow, TableCell } from "../node-table.ts";
-import type { Paint } from "./style.ts";
+import type { Paint, Style } from "./style.ts";
 
 const INDENT = "  ";
 const GAP = "  ";
@@ -30,12 +30,6 @@ interface NodeColumn extends Column {
   readonly nodes: readonly string[];
   /** Whether the failure read one of its values. */
   readonly isRead: boolean;
-}
-
-interface Style {
-  readonly paint: Paint;
-  readonly width: number;
-  readonly compact?: boolean;
 }
 
 export function nodeTableLines(table: NodeTable, { paint, width, compact }: Style): string[] {

@@ -3,7 +3,7 @@
 import { groups } from "../../base/maps.ts";
 import type { ReadValue, TraceStep, Violation } from "../../engine/step/trace.ts";
 import { changesOf } from "../changes.ts";
-import { format } from "../itf.ts";
+import { format, isPartOf } from "../itf.ts";
 import { isOfView } from "../library.ts";
 import { stepName } from "../notation.ts";
 
@@ -47,10 +47,6 @@ export function readRows({ kind, reads, trace, causes = [] }: Violation, form: W
     },
   );
   return [...viewRows(fields), ...others];
-}
-
-function isPartOf(path: string, whole: string): boolean {
-  return path === whole || path.startsWith(`${whole}.`) || path.startsWith(`${whole}[`);
 }
 
 /** Returns the trace with only the events of the histories that the failure read. */

@@ -5,13 +5,7 @@ import { capital, columns, hang, listed, truncated } from "../../base/text/layou
 import type { IdleStep, LassoLoop, ReadValue, Violation } from "../../engine/step/trace.ts";
 import { format } from "../itf.ts";
 import { actionOf, fairRows, NO_FAIR_ACTION, repeats, withOthers } from "../lasso.ts";
-import type { Paint } from "./style.ts";
-
-interface Style {
-  readonly paint: Paint;
-  readonly width: number;
-  readonly compact?: boolean;
-}
+import type { Style } from "./style.ts";
 
 /** In the compact form, the values of all idle actions take about this many characters, and those of the goal half of it. */
 const READS_LENGTH_MAX = 180;

@@ -9,6 +9,13 @@ export interface Paint {
   readonly faint: (text: string) => string;
 }
 
+export interface Style {
+  readonly paint: Paint;
+  readonly width: number;
+  /** Fold repeated rows, and omit passed checks. In a long trace, show only the main causes in full. */
+  readonly compact?: boolean;
+}
+
 export function paintFor(colour: boolean): Paint {
   const chalk = new Chalk({ level: colour ? 1 : 0 });
   // The wrappers take one argument, because chalk would also print the extra arguments that map() passes.

@@ -28,18 +28,14 @@ import { labelled } from "./labels.ts";
 import { nodeTableLines } from "./node-table-text.ts";
 import { readRows, unchangedRows, withReadEvents } from "./read-rows.ts";
 import { idleLines, stallLines } from "./stall-text.ts";
-import type { Paint } from "./style.ts";
+import type { Style } from "./style.ts";
 import { conjunctRows, narrowRow, stepDetails } from "./tla-rows.ts";
 import type { TraceOrigin } from "./trace-origin.ts";
 
-export interface TextOptions {
-  readonly paint: Paint;
-  readonly width: number;
+export interface TextOptions extends Style {
   readonly fullStates: boolean;
   /** Print only the summary at the end of the report. */
   readonly quiet?: boolean;
-  /** Fold repeated rows, and omit passed checks. In a long trace, show only the main causes in full. */
-  readonly compact?: boolean;
   /** Set if the caller prints the cause of a failure itself. */
   readonly omitsCause?: boolean;
   /** Set if a verdict names the failure. */

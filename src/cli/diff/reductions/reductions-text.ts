@@ -11,14 +11,9 @@ import {
 } from "../../../changes/diff/reductions/reductions-report.ts";
 import { conclusionOf } from "../../../report/conclusion.ts";
 import { doubtLines } from "../../../report/text/doubts-text.ts";
-import type { Paint } from "../../../report/text/style.ts";
+import type { Style } from "../../../report/text/style.ts";
 import { violationLines } from "../../../report/text/trace-text.ts";
 import { traceLines, VERDICTS } from "../behaviour-diff-text.ts";
-
-interface Style {
-  readonly paint: Paint;
-  readonly width: number;
-}
 
 export function reductionsText(input: ReductionsInput, report: ReductionsReport, style: Style): string {
   const { paint, width } = style;

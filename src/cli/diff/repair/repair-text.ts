@@ -16,13 +16,8 @@ import {
 } from "../../../changes/diff/repair/repair-report.ts";
 import { assumedInWords } from "../../../report/assumptions.ts";
 import { doubtLines } from "../../../report/text/doubts-text.ts";
-import type { Paint } from "../../../report/text/style.ts";
+import type { Style } from "../../../report/text/style.ts";
 import { VERDICTS } from "../behaviour-diff-text.ts";
-
-interface Style {
-  readonly paint: Paint;
-  readonly width: number;
-}
 
 const SEARCHES: Readonly<Record<RepairSearch, string>> = {
   ordinary: "ordinary search",

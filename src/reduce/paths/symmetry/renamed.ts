@@ -44,12 +44,9 @@ export class RenamedColumns {
   }
 
   column(column: Column): Column {
-    let renamed = this.#columns.get(column);
-    if (renamed === undefined) {
-      renamed = column.node === BUDGETS ? column : this.#moved(column);
-      this.#columns.set(column, renamed);
-    }
-    return renamed;
+    return this.#columns.getOrInsertComputed(column, () =>
+      column.node === BUDGETS ? column : this.#moved(column),
+    );
   }
 
   #moved({ field, slot, key, isAfter }: Column): Column {

@@ -6,7 +6,7 @@
 import type { Itf, TraceStep } from "../../../engine/step/trace.ts";
 import { changesOf, isSetChange, itemTexts, type StateChange } from "../../../report/changes.ts";
 import type { PageHeader, ShownFailure } from "../../../report/formats/page-data.ts";
-import { format, recordFields } from "../../../report/itf.ts";
+import { format, isPartOf, recordFields } from "../../../report/itf.ts";
 import { networksIn } from "../../../report/messages.ts";
 import { entriesByNode } from "../../../report/node-table.ts";
 
@@ -46,10 +46,6 @@ export function sharedVariables(
     .filter(hasChanged)
     .slice(0, VARIABLES_MAX);
   return shared.map(({ name }) => name).filter((name) => chosen.includes(name));
-}
-
-function isPartOf(what: string, variable: string): boolean {
-  return what === variable || what.startsWith(`${variable}.`) || what.startsWith(`${variable}[`);
 }
 
 /** Summarizes how a step changed a variable; null if it did not. Returns the whole value for the initial state. */
