@@ -181,7 +181,7 @@ export function sizeOfResult({ role, name, label }: SizeRow): string[] {
   if (role === "fault") return [`dscheck has added a fault that the spec implies: ${label}.`];
   if (role === "larger") return [`This result is for a larger size than the main one: ${label}.`];
   if (role === "smaller") return [`This result is for a smaller size than the main one: ${label}.`];
-  if (role !== "declared" || name === undefined) return [`This result is for the size ${label}.`];
+  if (role !== "declared" || name === undefined) return [`This result is for the size with ${label}.`];
   return [`This result is for the size "${name}": ${label}.`];
 }
 

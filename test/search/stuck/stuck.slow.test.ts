@@ -62,7 +62,7 @@ test("the printed command confirms a repair, and refutes a copy without one", ()
 test("a smaller size decides if the short search is too large", { tags: "costly" }, () => {
   const { code, stdout } = run("large.ts");
   expect(code).toBe(11);
-  expect(inOneLine(stdout)).toContain("This result is for the size bits=2");
+  expect(inOneLine(stdout)).toContain("This result is for the size with bits=2");
 });
 
 test("without a smaller size, there is no verdict", { tags: "costly" }, () => {
