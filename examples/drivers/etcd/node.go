@@ -5,21 +5,12 @@
 package main
 
 import (
-	"flag"
 	"io"
 	"log"
 
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
 	"google.golang.org/protobuf/proto"
-)
-
-var (
-	preVote      = flag.Bool("pre-vote", false, "set Config.PreVote")
-	checkQuorum  = flag.Bool("check-quorum", false, "set Config.CheckQuorum")
-	stepDown     = flag.Bool("step-down", false, "set Config.StepDownOnRemoval")
-	atomicWrites = flag.Bool("atomic-writes", false, "store the entries and the HardState of a Ready in one write")
-	syncAll      = flag.Bool("sync-all", false, "sync every write, whatever Ready.MustSync says")
 )
 
 // Only a leader gets Tick, so the library's random election timeout has no effect.
@@ -32,8 +23,8 @@ func describe() hello {
 		Protocol: 1,
 		Library:  versionOf("go.etcd.io/raft/v3"),
 		Inputs: []string{"timeout", "heartbeat", "lease", "propose", "read", "restart", "crashAfter", "snapshot",
-			"add", "addLearner", "remove", "transfer", "disconnect"},
-		Timers:  map[string]string{"lease": "any"},
+			"add", "addLearner", "remove", "transfer", "unreachable"},
+		Timers:  map[string]string{"lease": "any", "unreachable": "leader"},
 		Members: true,
 	}
 }
@@ -43,6 +34,8 @@ type node struct {
 	disk      *disk
 	raw       *raft.RawNode
 	machine   machine
+	// The asynchronous writes that have not reached the disk.
+	writes []*pb.Message
 	// The messages and outputs since the last answer.
 	sent    []message
 	outputs []output
@@ -57,24 +50,32 @@ func newNode(id, nodes uint64, first members) *node {
 // start creates the library's node and the state machine from the synced part of the disk.
 func (n *node) start() {
 	n.disk.dropUnsynced()
+	n.writes = nil
 	n.machine = machineFrom(must(n.disk.Snapshot()))
+	messageBytesMax := uint64(1)
+	if batchingNodes.has(n.id) {
+		messageBytesMax = 1 << 20
+	}
 	n.raw = must(raft.NewRawNode(&raft.Config{
 		ID: n.id, Storage: n.disk, Logger: quiet,
 		ElectionTick: electionTicks, HeartbeatTick: 1,
-		MaxSizePerMsg: 1, MaxCommittedSizePerReady: 1 << 20, MaxInflightMsgs: 4,
+		MaxSizePerMsg: messageBytesMax, MaxCommittedSizePerReady: 1 << 20, MaxInflightMsgs: 4,
 		PreVote: *preVote, CheckQuorum: *checkQuorum, StepDownOnRemoval: *stepDown,
+		AsyncStorageWrites: asyncNodes.has(n.id),
 	}))
 	n.finishWork()
 }
 
 func (n *node) handle(c command) {
 	defer n.restartAfterPowerFailure()
-	switch c.Do {
-	case "deliver":
+	switch {
+	case c.Do == "deliver" && c.Message.Type == diskWrite:
+		n.finishWrite()
+	case c.Do == "deliver":
 		m := &pb.Message{}
 		check(proto.Unmarshal(c.Message.Wire, m))
 		n.raw.Step(m)
-	case "input":
+	case c.Do == "input":
 		n.input(c.Input, c.Argument)
 	}
 	n.finishWork()
@@ -111,14 +112,19 @@ func (n *node) input(name string, argument uint64) {
 	case "crashAfter":
 		n.disk.writesLeft = argument
 	case "snapshot":
-		n.disk.compact(&n.machine)
+		n.compact()
 	case "add", "addLearner", "remove":
 		n.raw.ProposeConfChange(&pb.ConfChange{Type: changeTypes[name].Enum(), NodeId: &argument})
 	case "transfer":
 		n.raw.TransferLeader(argument)
-	case "disconnect":
-		n.raw.ReportUnreachable(argument)
-		n.raw.ReportSnapshot(argument, raft.SnapshotFailure)
+	case "unreachable":
+		// The standard input "disconnect" would make every restart lose the messages in flight. The library allows any delay.
+		for i := range n.nodes {
+			if i+1 != n.id {
+				n.raw.ReportUnreachable(i + 1)
+				n.raw.ReportSnapshot(i+1, raft.SnapshotFailure)
+			}
+		}
 	}
 }
 
@@ -133,29 +139,61 @@ func (n *node) tickLeader() {
 	n.raw.Tick()
 }
 
-// finishWork stores, sends and applies until the library has nothing left to do.
+// finishWork stores, sends and applies until the library has nothing left to do, or waits for the disk.
 func (n *node) finishWork() {
 	for n.raw.HasReady() {
 		ready := n.raw.Ready()
-		n.disk.save(ready)
-		for _, m := range ready.Messages {
-			n.sent = append(n.sent, shownMessage(m))
+		if asyncNodes.has(n.id) {
+			n.dispatch(ready.Messages)
+			n.answerReads(ready.ReadStates)
+		} else {
+			n.handleInOrder(ready)
 		}
-		if !raft.IsEmptySnap(ready.Snapshot) {
-			n.machine = machineFrom(ready.Snapshot)
-			n.outputs = append(n.outputs, output{"installed": len(n.machine.Applied)})
-		}
-		for _, e := range ready.CommittedEntries {
-			n.machine.apply(e, n.raw)
-		}
-		for _, read := range ready.ReadStates {
-			n.outputs = append(n.outputs, output{"read": decode(read.RequestCtx), "index": read.Index})
-		}
-		n.raw.Advance(ready)
-		// A node refuses a snapshot that does not list it, so a new member needs a new snapshot.
-		if len(ready.CommittedEntries) > 0 && n.disk.snapshotLacksMember(n.machine.configuration) {
-			n.disk.compact(&n.machine)
-		}
+	}
+	// A node refuses a snapshot that does not list it, so a new member needs a new snapshot.
+	if n.disk.snapshotLacksMember(n.machine.configuration) {
+		n.compact()
+	}
+}
+
+func (n *node) handleInOrder(ready raft.Ready) {
+	n.disk.save(ready)
+	for _, m := range ready.Messages {
+		n.send(m)
+	}
+	n.install(ready.Snapshot)
+	n.apply(ready.CommittedEntries)
+	n.answerReads(ready.ReadStates)
+	n.raw.Advance(ready)
+}
+
+func (n *node) send(m *pb.Message) {
+	n.sent = append(n.sent, shownMessage(m))
+}
+
+func (n *node) install(snapshot *pb.Snapshot) {
+	if !raft.IsEmptySnap(snapshot) {
+		n.machine = machineFrom(snapshot)
+		n.outputs = append(n.outputs, output{"installed": len(n.machine.Applied)})
+	}
+}
+
+func (n *node) apply(entries []*pb.Entry) {
+	for _, e := range entries {
+		n.machine.apply(e, n.raw)
+	}
+}
+
+func (n *node) answerReads(reads []raft.ReadState) {
+	for _, read := range reads {
+		n.outputs = append(n.outputs, output{"read": decode(read.RequestCtx), "index": read.Index})
+	}
+}
+
+// compact does nothing while a write is waiting. The library cannot start from a snapshot beyond the stored commit index.
+func (n *node) compact() {
+	if len(n.writes) == 0 {
+		n.disk.compact(&n.machine)
 	}
 }
 
@@ -164,7 +202,7 @@ func (n *node) answer(wantsDigest bool) result {
 	n.sent, n.outputs = nil, nil
 	if wantsDigest {
 		// The RawNode refers to the disk.
-		r.Digest = digest([]any{n.raw, n.machine})
+		r.Digest = digest([]any{n.raw, n.machine, n.writes})
 	}
 	return r
 }

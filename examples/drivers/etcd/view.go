@@ -19,6 +19,9 @@ func (n *node) view() view {
 		members: &members{[]uint64{}, []uint64{}},
 	}
 	v.Log = append(v.Log, shownEntries(n.disk.entries())...)
+	if asyncNodes.has(n.id) {
+		n.showWrites(&v)
+	}
 	leads := status.RaftState == raft.StateLeader
 	if leads {
 		v.Match, v.Next = make([]*uint64, n.nodes), make([]*uint64, n.nodes)

@@ -69,6 +69,15 @@ func (d *disk) SetUint64(key []byte, value uint64) error {
 	return nil
 }
 
+// voteIn returns the node that has the vote of this term, as the library reads it from the disk; 0 for none.
+func (d *disk) voteIn(term uint64) int {
+	candidate := d.values["LastVoteCand"]
+	if candidate == nil || d.numbers["LastVoteTerm"] != term {
+		return 0
+	}
+	return numberOf(raft.ServerID(candidate))
+}
+
 // raft.LogStore
 
 func (d *disk) FirstIndex() (first uint64, _ error) {

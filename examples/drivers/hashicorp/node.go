@@ -29,6 +29,7 @@ type node struct {
 type view struct {
 	Term     uint64  `json:"term"`
 	Role     string  `json:"role"`
+	Vote     int     `json:"vote,omitempty"`
 	Commit   uint64  `json:"commit"`
 	Log      []entry `json:"log"`
 	Snapshot int     `json:"snapshot"`
@@ -155,6 +156,7 @@ func (n *node) view() view {
 	v := view{
 		Term: n.raft.CurrentTerm(),
 		Role: strings.ToLower(n.raft.State().String()),
+		Vote: n.disk.voteIn(n.raft.CurrentTerm()),
 		// A snapshot raises only the applied index.
 		Commit:   max(n.raft.CommitIndex(), n.raft.AppliedIndex()),
 		Log:      n.log(),

@@ -10,6 +10,9 @@ export const WARNINGS = [
   "MatchFromOwnTerm",
   "ElectedByMajority",
   "OneChange",
+  "VotesOnRequest",
+  "KeepsCandidacy",
+  "QuorumsOverlap",
 ] as const;
 export type WarningName = (typeof WARNINGS)[number];
 

@@ -17,6 +17,10 @@ export interface RaftView {
   readonly log: List<Entry>;
   /** The number of committed entries. */
   readonly commit: number;
+  /** The number of applied entries, if that may be less than `commit`. */
+  readonly applied?: number;
+  /** The node that has this node's vote in `term`; 0 or null for none. */
+  readonly vote?: number | null;
   /** The number of entries of `log` that are compacted. */
   readonly snapshot?: number;
   /** The configuration that the node uses, as node numbers. */
@@ -78,7 +82,9 @@ export function expectOptionalFields(view: RaftView, plan: Plan): void {
   if (plan.needsVoters && !("voters" in view))
     refuse("voters", "present in a check with learners or membership changes");
   if (!(view.commit >= 0)) refuse("commit", `the number of committed entries, not ${view.commit}`);
-  if (!Number.isInteger(view.snapshot ?? 0)) refuse("snapshot", "a number of entries");
+  for (const field of ["snapshot", "applied"] as const)
+    if (!Number.isInteger(view[field] ?? 0)) refuse(field, "a number of entries");
+  if (view.vote && !isNode(view.vote)) refuse("vote", `null or a number from 0 to ${plan.size}`);
   for (const field of ["voters", "learners"] as const) {
     const list = view[field] ?? null;
     if (list !== null && !(List.isList(list) && list.every(isNode)))

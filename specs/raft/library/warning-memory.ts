@@ -22,6 +22,8 @@ interface NodeMemory {
   readonly supportedIn: List<number | null>;
   /** The length of the log when the node last answered a message that brought it entries. */
   readonly acknowledged: number;
+  /** The term and the length of the log with which the node last asked for votes; null after a restart. */
+  readonly candidacy: { readonly term: number; readonly length: number } | null;
 }
 
 interface NodeWithVoters {
@@ -54,7 +56,9 @@ export interface SeenStep {
 export function emptyMemory({ size }: Plan): Memory {
   const forEachNode = <T>(one: T): List<T> => List(oneTo(size).map(() => one));
   return value({
-    nodes: forEachNode(value({ heard: forEachNode(0), supportedIn: forEachNode(null), acknowledged: 0 })),
+    nodes: forEachNode(
+      value({ heard: forEachNode(0), supportedIn: forEachNode(null), acknowledged: 0, candidacy: null }),
+    ),
     senders: Map<LibraryMessage<Node>, Sender>(),
     reads: Map<number, NodeWithVoters & { count: number }>(),
     configurations: Map<string, NodeWithVoters>(),
@@ -100,9 +104,24 @@ export function afterReceiving(old: Memory, step: SeenStep, plan: Plan): Memory 
 
 function couldVote({ term, log }: Sender, candidate: RaftView): boolean {
   if (leads(candidate) || term < candidate.term) return false;
-  if (log === null) return true;
+  // A vote may leave only after its write, when the voter has already followed a later leader.
+  if (log === null || term > candidate.term) return true;
   const [theirs, own] = [log, candidate.log].map((one) => one.last()?.term ?? 0) as [number, number];
   return theirs < own || (theirs === own && log.size <= candidate.log.size);
+}
+
+/** Whether the node's election timer makes it send requests to other nodes. */
+export function campaigns({ watched: { node, input, sent }, hasRestarted }: SeenStep): boolean {
+  return input === "timeout" && !hasRestarted && sent.some(({ to }) => to !== node);
+}
+
+/** A pre-vote does not raise the term, and promises nothing. */
+function candidacyAfter(step: SeenStep, { candidacy }: NodeMemory): NodeMemory["candidacy"] {
+  const { before, after } = step.watched;
+  if (step.hasRestarted) return null;
+  return campaigns(step) && after.term > before.term
+    ? value({ term: after.term, length: before.log.size })
+    : candidacy;
 }
 
 /** Adds the node's messages, and the entries that they acknowledge. */
@@ -114,10 +133,11 @@ export function afterSending(old: Memory, step: SeenStep): Memory {
     hasNewEntries && sent.some(({ to }) => to === received?.from)
       ? after.log.size
       : Math.min(own.acknowledged, step.kept);
+  const candidacy = candidacyAfter(step, own);
   const nodes =
-    acknowledged === own.acknowledged
+    acknowledged === own.acknowledged && candidacy === own.candidacy
       ? old.nodes
-      : old.nodes.set(node.number - 1, changed(own, { acknowledged }));
+      : old.nodes.set(node.number - 1, changed(own, { acknowledged, candidacy }));
   const sender = value({
     term: Math.max(before.term, after.term),
     log: step.hasRestarted ? null : after.log,

@@ -10,6 +10,7 @@ import { leads, type RaftView, staysLeader, votersIn } from "./view.ts";
 import {
   afterReceiving,
   afterSending,
+  campaigns,
   emptyMemory,
   type Memory,
   type SeenStep,
@@ -24,6 +25,10 @@ const MEANINGS: Readonly<Record<WarningName, string>> = {
   MatchFromOwnTerm: "an answer from an older term raises no match index",
   ElectedByMajority: "a new leader has heard from a majority of its voters, whose logs were not newer",
   OneChange: "a leader has at most one uncommitted change of the voters",
+  VotesOnRequest: "a node gives its vote only to itself, or to the node whose message it handles",
+  KeepsCandidacy:
+    "a restart does not undo both the term and the entries with which a node has asked for votes",
+  QuorumsOverlap: "a candidate's majorities overlap those of a node that has committed the same log",
 };
 
 /** Returns the text of a warning, or null. The words before a colon become part of the name of a finding. */
@@ -37,6 +42,9 @@ const RULES: Readonly<Record<WarningName, Rule>> = {
   MatchFromOwnTerm: oldMatch,
   ElectedByMajority: minorityElection,
   OneChange: secondChange,
+  VotesOnRequest: unrequestedVote,
+  KeepsCandidacy: lostCandidacy,
+  QuorumsOverlap: disjointQuorums,
 };
 
 export function declareWarnings({ plan, cluster }: System): void {
@@ -99,15 +107,22 @@ function droppedEntries(step: SeenStep, memory: Memory, plan: Plan): string | nu
   return `${how}${node.name} drops entries ${indexOf(kept + 1, plan)} to ${indexOf(before.log.size, plan)} without a conflict, at ${step.name}`;
 }
 
-/** By LogMatching, the last term and the length identify a log. Returns null if the step cannot break VotersFollowLog. */
+/** By LogMatching, the last term and the length identify a log. */
+const keyOf = (log: RaftView["log"], applied: number): string => `${log.last()?.term} ${log.size} ${applied}`;
+
+const appliedIn = ({ applied, commit }: RaftView): number => applied ?? commit;
+
+/** Returns null if the step cannot break VotersFollowLog. */
 function configurationKey({ watched: { before, after }, kept }: SeenStep, plan: Plan): string | null {
-  const { log, commit } = after;
+  const { log } = after;
   const hasSameLog = kept === log.size && kept === before.log.size;
-  if (hasSameLog && commit === before.commit && is(votersIn(before, plan), votersIn(after, plan)))
+  if (
+    hasSameLog &&
+    appliedIn(after) === appliedIn(before) &&
+    is(votersIn(before, plan), votersIn(after, plan))
+  )
     return null;
-  return log.isEmpty() || votersIn(after, plan).isEmpty()
-    ? null
-    : `${log.last()!.term} ${log.size} ${commit}`;
+  return log.isEmpty() || votersIn(after, plan).isEmpty() ? null : keyOf(log, appliedIn(after));
 }
 
 /** Libraries differ in when a node counts itself, so the two nodes themselves are not compared. */
@@ -185,4 +200,32 @@ function withChange(memory: Memory, step: SeenStep, plan: Plan): Memory {
   if (!beginsChange(step, plan)) return memory;
   const { term, log } = step.watched.after;
   return changed(memory, { changes: memory.changes.set(term, log.size) });
+}
+
+/** A restart may return to the vote of an earlier term, if the later term was not yet synced. */
+function unrequestedVote({ watched: { node, before, after, received } }: SeenStep): string | null {
+  const { term, vote } = after;
+  if (!vote || term < before.term || (term === before.term && vote === before.vote)) return null;
+  if (vote === node.number || vote === received?.from.number) return null;
+  return `${node.name} has given its vote of term ${term} to n${vote}, without a request`;
+}
+
+/** The node can then ask again in the same term, and count the votes that were given for its longer log. */
+function lostCandidacy(step: SeenStep, memory: Memory, plan: Plan): string | null {
+  const { node, after } = step.watched;
+  const { candidacy } = step.own(memory);
+  if (!step.hasRestarted || candidacy === null) return null;
+  if (after.term >= candidacy.term || after.log.size >= candidacy.length) return null;
+  return `term and entries lost: ${node.name} has asked for votes in term ${candidacy.term} with entry ${indexOf(candidacy.length, plan)}, but restarts in term ${after.term} without that entry`;
+}
+
+/** If a change of the voters takes effect at its commit, a candidate may be one change behind, but not two. */
+function disjointQuorums(step: SeenStep, { configurations }: Memory, plan: Plan): string | null {
+  const { node, before } = step.watched;
+  const other = campaigns(step) ? configurations.get(keyOf(before.log, before.log.size)) : undefined;
+  if (other === undefined) return null;
+  const voters = votersIn(before, plan);
+  const majorityOf = ({ size }: List<number>): number => Math.floor(size / 2) + 1;
+  if (voters.toSet().union(other.voters).size < majorityOf(voters) + majorityOf(other.voters)) return null;
+  return `${node.name} campaigns among the voters ${voters.join(", ")}, but n${other.node} has committed the same log with the voters ${other.voters.join(", ")}`;
 }
