@@ -19,7 +19,7 @@ var (
 
 	// By default the nodes differ, so that one search covers both values of these settings.
 	asyncNodes    = nodeListFlag("async-nodes", "3", "the nodes with Config.AsyncStorageWrites")
-	batchingNodes = nodeListFlag("batching-nodes", "2,3", "the nodes that send several entries in one message")
+	batchingNodes = nodeListFlag("batching-nodes", "2,3,4", "the nodes that send several entries in one message")
 )
 
 // A nodeList is a flag with node numbers, separated by commas.

@@ -22,14 +22,16 @@ type disk struct {
 	// If positive, the node crashes after this number of writes.
 	writesLeft int
 	// The content at the moment of the crash, or nil. The library runs on, but its later work is discarded.
-	atCrash *disk
+	atCrash      *disk
+	beforeAppend func()
 }
 
 func newDisk() *disk {
 	return &disk{
-		values:  map[string][]byte{},
-		numbers: map[string]uint64{},
-		logs:    map[uint64]raft.Log{},
+		values:       map[string][]byte{},
+		numbers:      map[string]uint64{},
+		logs:         map[uint64]raft.Log{},
+		beforeAppend: func() {},
 	}
 }
 
@@ -69,10 +71,34 @@ func (d *disk) SetUint64(key []byte, value uint64) error {
 	return nil
 }
 
+// The library stores a vote under these two keys, in this order.
+const voteTermKey, voteCandidateKey = "LastVoteTerm", "LastVoteCand"
+
+// A candidateFirst store swaps those two writes.
+type candidateFirst struct {
+	*disk
+	voteTerm uint64
+}
+
+func (c *candidateFirst) SetUint64(key []byte, value uint64) error {
+	if string(key) != voteTermKey {
+		return c.disk.SetUint64(key, value)
+	}
+	c.voteTerm = value
+	return nil
+}
+
+func (c *candidateFirst) Set(key, value []byte) error {
+	if err := c.disk.Set(key, value); err != nil || string(key) != voteCandidateKey {
+		return err
+	}
+	return c.disk.SetUint64([]byte(voteTermKey), c.voteTerm)
+}
+
 // voteIn returns the node that has the vote of this term, as the library reads it from the disk; 0 for none.
 func (d *disk) voteIn(term uint64) int {
-	candidate := d.values["LastVoteCand"]
-	if candidate == nil || d.numbers["LastVoteTerm"] != term {
+	candidate := d.values[voteCandidateKey]
+	if candidate == nil || d.numbers[voteTermKey] != term {
 		return 0
 	}
 	return numberOf(raft.ServerID(candidate))
@@ -108,6 +134,7 @@ func (d *disk) GetLog(index uint64, into *raft.Log) error {
 func (d *disk) StoreLog(one *raft.Log) error { return d.StoreLogs([]*raft.Log{one}) }
 
 func (d *disk) StoreLogs(all []*raft.Log) error {
+	d.beforeAppend()
 	for _, one := range all {
 		stored := *one
 		stored.AppendedAt = time.Time{} // Only metrics use it, and a reset does not set the clock back.

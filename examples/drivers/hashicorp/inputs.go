@@ -14,7 +14,11 @@ var inputs = map[string]func(n *node, argument int){
 		n.timers.fire("runFollower", "runCandidate")
 	},
 	// Heartbeats carry no commit index, so this also fires the timers for replication and for retries.
-	"heartbeat": func(n *node, _ int) { n.timers.fire("heartbeat", "replicate", "replicateTo") },
+	"heartbeat": func(n *node, _ int) {
+		wake(&n.stall.replicator)
+		n.timers.fire("heartbeat", "replicate", "replicateTo")
+	},
+	"stall": func(n *node, _ int) { n.stall.isArmed = true },
 	// The leader steps down unless a majority has answered since the previous check.
 	"lease": func(n *node, _ int) {
 		time.Sleep(n.config.LeaderLeaseTimeout)

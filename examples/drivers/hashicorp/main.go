@@ -14,9 +14,10 @@ import (
 )
 
 type options struct {
-	noPreVote    bool
-	freshReads   bool
-	trailingLogs uint64
+	noPreVote      bool
+	freshReads     bool
+	candidateFirst bool
+	trailingLogs   uint64
 }
 
 func main() {
@@ -24,6 +25,7 @@ func main() {
 	flags := flag.NewFlagSet("driver", flag.ExitOnError)
 	flags.BoolVar(&o.noPreVote, "no-prevote", false, "set Config.PreVoteDisabled")
 	flags.BoolVar(&o.freshReads, "fresh-reads", false, "hide from a read the answers to calls that began before it")
+	flags.BoolVar(&o.candidateFirst, "candidate-first", false, "store the candidate of a vote before its term")
 	flags.Uint64Var(&o.trailingLogs, "trailing-logs", 1, "the number of entries that compaction leaves in the log")
 	flags.Parse(os.Args[1:])
 	if flags.NArg() > 0 {

@@ -22,6 +22,7 @@ type node struct {
 	machine   *machine
 	transport *transport
 	timers    timers
+	stall     *stall
 	// The messages and outputs of the current command.
 	pending result
 }
@@ -53,7 +54,7 @@ func (n *node) hello() object {
 		"protocol": 1,
 		"library":  "hashicorp/raft 1.8.0",
 		"inputs":   slices.Sorted(maps.Keys(inputs)),
-		"timers":   object{"lease": "leader", "transferTimeout": "leader", "callTimeout": "leader"},
+		"timers":   object{"lease": "leader", "transferTimeout": "leader", "callTimeout": "leader", "stall": "follower"},
 		"links":    "unordered", // The library's TCP transport has several connections to each peer.
 		"members":  true,
 	}
@@ -69,7 +70,7 @@ func (n *node) reset(c command) error {
 	n.config.PreVoteDisabled = n.options.noPreVote
 	n.config.TrailingLogs = n.options.trailingLogs
 	n.pending = result{Assumed: []string{
-		"the goroutines of a node run in one fixed order",
+		"the goroutines of a node run in one fixed order, except after the input stall",
 		"the transport has no pipeline and no fast path for heartbeats",
 	}}
 
@@ -100,7 +101,18 @@ func (n *node) start(d *disk, lastCall int) {
 	n.machine = &machine{logs: d}
 	n.timers = captureTimers("randomTimeout")
 	n.transport = newTransport(raft.ServerAddress(n.config.LocalID), lastCall, n.send)
-	n.raft = must(raft.NewRaft(n.config, n.machine, d, d, d, n.transport))
+	n.stall = &stall{}
+	n.transport.beforeRequest = n.stall.beforeRequest
+	d.beforeAppend = func() {
+		if n.raft.State() == raft.Leader {
+			n.stall.beforeLeaderWrite()
+		}
+	}
+	var stable raft.StableStore = d
+	if n.options.candidateFirst {
+		stable = &candidateFirst{disk: d}
+	}
+	n.raft = must(raft.NewRaft(n.config, n.machine, d, stable, d, n.transport))
 	n.machine.onRestore = func(index int) { n.output(object{"installed": index}) }
 	settle()
 }
@@ -114,6 +126,8 @@ func (n *node) stop() {
 	n.raft.Shutdown()
 	settle() // The main loop must end first, or a leadership transfer retries its failing call forever.
 	n.transport.stop()
+	wake(&n.stall.write)
+	wake(&n.stall.replicator)
 	settle()
 }
 
@@ -140,6 +154,10 @@ func (n *node) deliver(from int, m message) error {
 }
 
 func (n *node) finish() result {
+	wake(&n.stall.write)
+	if n.raft.State() != raft.Leader {
+		wake(&n.stall.replicator)
+	}
 	// The library keeps waiting reads in a map, so it answers many reads in a random order.
 	slices.SortFunc(n.pending.Outputs, func(a, b object) int { return strings.Compare(fmt.Sprint(a), fmt.Sprint(b)) })
 	if n.disk.atCrash != nil {

@@ -31,6 +31,7 @@ type transport struct {
 	isStopped bool
 	// With --fresh-reads, the last call that began before the latest read.
 	lastStaleCall int
+	beforeRequest func()
 }
 
 func newTransport(address raft.ServerAddress, lastCall int, send func(message)) *transport {
@@ -138,8 +139,12 @@ func (t *transport) AppendEntriesPipeline(raft.ServerID, raft.ServerAddress) (ra
 	return nil, raft.ErrPipelineReplicationNotSupported
 }
 
-func (t *transport) Consumer() <-chan raft.RPC                               { return t.requests }
-func (t *transport) LocalAddr() raft.ServerAddress                           { return t.address }
-func (t *transport) EncodePeer(_ raft.ServerID, a raft.ServerAddress) []byte { return []byte(a) }
-func (t *transport) DecodePeer(encoded []byte) raft.ServerAddress            { return raft.ServerAddress(encoded) }
-func (t *transport) SetHeartbeatHandler(func(raft.RPC))                      {}
+func (t *transport) EncodePeer(_ raft.ServerID, address raft.ServerAddress) []byte {
+	t.beforeRequest()
+	return []byte(address)
+}
+
+func (t *transport) Consumer() <-chan raft.RPC                    { return t.requests }
+func (t *transport) LocalAddr() raft.ServerAddress                { return t.address }
+func (t *transport) DecodePeer(encoded []byte) raft.ServerAddress { return raft.ServerAddress(encoded) }
+func (t *transport) SetHeartbeatHandler(func(raft.RPC))           {}

@@ -12,7 +12,7 @@ export const WARNINGS = [
   "OneChange",
   "VotesOnRequest",
   "KeepsCandidacy",
-  "QuorumsOverlap",
+  "VotersAreRecent",
 ] as const;
 export type WarningName = (typeof WARNINGS)[number];
 

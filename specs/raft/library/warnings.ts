@@ -28,7 +28,7 @@ const MEANINGS: Readonly<Record<WarningName, string>> = {
   VotesOnRequest: "a node gives its vote only to itself, or to the node whose message it handles",
   KeepsCandidacy:
     "a restart does not undo both the term and the entries with which a node has asked for votes",
-  QuorumsOverlap: "a candidate's majorities overlap those of a node that has committed the same log",
+  VotersAreRecent: "a candidate is at most one change of the voters behind its own log",
 };
 
 /** Returns the text of a warning, or null. The words before a colon become part of the name of a finding. */
@@ -44,7 +44,7 @@ const RULES: Readonly<Record<WarningName, Rule>> = {
   OneChange: secondChange,
   VotesOnRequest: unrequestedVote,
   KeepsCandidacy: lostCandidacy,
-  QuorumsOverlap: disjointQuorums,
+  VotersAreRecent: outdatedVoters,
 };
 
 export function declareWarnings({ plan, cluster }: System): void {
@@ -207,7 +207,7 @@ function unrequestedVote({ watched: { node, before, after, received } }: SeenSte
   const { term, vote } = after;
   if (!vote || term < before.term || (term === before.term && vote === before.vote)) return null;
   if (vote === node.number || vote === received?.from.number) return null;
-  return `${node.name} has given its vote of term ${term} to n${vote}, without a request`;
+  return `vote without a request: ${node.name} has given its vote of term ${term} to n${vote}`;
 }
 
 /** The node can then ask again in the same term, and count the votes that were given for its longer log. */
@@ -219,13 +219,16 @@ function lostCandidacy(step: SeenStep, memory: Memory, plan: Plan): string | nul
   return `term and entries lost: ${node.name} has asked for votes in term ${candidacy.term} with entry ${indexOf(candidacy.length, plan)}, but restarts in term ${after.term} without that entry`;
 }
 
-/** If a change of the voters takes effect at its commit, a candidate may be one change behind, but not two. */
-function disjointQuorums(step: SeenStep, { configurations }: Memory, plan: Plan): string | null {
+/**
+ * If a change of the voters takes effect at its commit, a candidate may be one change behind. Two changes can separate the
+ * majorities. Libraries differ in when a node counts itself, so the difference must include a third node.
+ */
+function outdatedVoters(step: SeenStep, { configurations }: Memory, plan: Plan): string | null {
   const { node, before } = step.watched;
   const other = campaigns(step) ? configurations.get(keyOf(before.log, before.log.size)) : undefined;
   if (other === undefined) return null;
   const voters = votersIn(before, plan);
-  const majorityOf = ({ size }: List<number>): number => Math.floor(size / 2) + 1;
-  if (voters.toSet().union(other.voters).size < majorityOf(voters) + majorityOf(other.voters)) return null;
+  const disputed = voters.concat(other.voters).filter((j) => voters.includes(j) !== other.voters.includes(j));
+  if (disputed.size < 2 || disputed.every((j) => j === node.number || j === other.node)) return null;
   return `${node.name} campaigns among the voters ${voters.join(", ")}, but n${other.node} has committed the same log with the voters ${other.voters.join(", ")}`;
 }

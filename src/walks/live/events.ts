@@ -17,7 +17,7 @@ const UNLIMITED = 2;
 
 /** The probability that an event of a kind with a small budget is followed by another one, as in two quick removals. */
 const BURST = 0.3;
-const BURST_BUDGET_MAX = 3;
+export const SMALL_BUDGET = 3;
 
 export class LiveEventChooser {
   readonly #random: Random;
@@ -83,7 +83,7 @@ export class LiveEventChooser {
       const budget = system.budgetOf?.(state, choice) ?? null;
       if (budget === null) continue;
       this.#weights[instance.kind] = this.#drawWeight(instance, budget);
-      if (budget <= BURST_BUDGET_MAX && instance.from !== NO_NODE) this.#burstingKinds.add(instance.kind);
+      if (budget <= SMALL_BUDGET && instance.from !== NO_NODE) this.#burstingKinds.add(instance.kind);
       return true;
     }
     return false;

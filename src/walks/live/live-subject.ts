@@ -20,6 +20,10 @@ import { OutageSchedule } from "./outages.ts";
 /** The share of walks with the schedule of ordinary specs, for the bugs that need no long outage. */
 const MIXED_SHARE = 0.1;
 
+/** The share of walks that begin with aimed crashes, and the number of those. */
+const CRASHING_SHARE = 0.2;
+const CRASHES = 2;
+
 /** The nodes' histories are dropped between two walks once they have this many steps. That bounds the memory. */
 const STATES_MAX = 5_000;
 
@@ -72,7 +76,9 @@ export class LiveSubject implements WalkedModel<LiveState> {
 
   nextSchedule(random: Random): Schedule {
     this.#examiner?.beginWalk(random);
-    return random.chance(MIXED_SHARE) ? new MixedSchedule(random) : new OutageSchedule(random);
+    const drawn = random.fraction();
+    if (drawn < MIXED_SHARE) return new MixedSchedule(random);
+    return new OutageSchedule(random, drawn < MIXED_SHARE + CRASHING_SHARE ? CRASHES : 0);
   }
 
   examine(path: WalkTrace<LiveState>, examining: Examining): ExaminedWalk | null {

@@ -3,48 +3,13 @@
  * of most consensus bugs: a node is cut off in the middle of its work, the others make progress without it, and then its
  * old messages arrive. Like every hold, an outage only orders steps.
  */
-import { drawHold, type Hold } from "../holds.ts";
+import { drawHold } from "../holds.ts";
 import { drawnFor, type Random } from "../random.ts";
 import { type Choice, NO_NODE, type System, type WalkStep } from "../system.ts";
 import type { Schedule } from "../walk.ts";
 import { Aim } from "./aim.ts";
 import { firstStep, LiveEventChooser } from "./events.ts";
-
-/** A part of a walk with one hold. It ends after its events and then its deliveries, or when no message is left. */
-export interface Stretch {
-  readonly hold: Hold;
-  events: number;
-  deliveries: number;
-}
-
-/** Enough deliveries for a system to become quiet. Nodes that answer each other forever must not prolong a stretch. */
-const ALL = 30;
-
-function drawCalm(random: Random, eventsMin: number): Stretch {
-  return {
-    hold: () => false,
-    events: eventsMin + random.below(4),
-    deliveries: random.chance(0.4) ? ALL : random.below(6),
-  };
-}
-
-/**
- * Draws an outage of `node`, alone or as one of at most half of the nodes. At first the node may still be heard, so that
- * the answers to its requests are among the held messages.
- */
-export function drawOutage(random: Random, node: number, nodeCount: number): Stretch[] {
-  const cutOff = new Set([node]);
-  const size = 1 + random.below(Math.floor(nodeCount / 2));
-  while (cutOff.size < size) cutOff.add(random.below(nodeCount));
-  const inward: Hold = ({ instance }) => cutOff.has(instance.to) && !cutOff.has(instance.from);
-  const across: Hold = ({ instance }) => cutOff.has(instance.to) !== cutOff.has(instance.from);
-  const outage = {
-    hold: across,
-    events: random.pick([2, 10, 16, 20]) + random.below(12),
-    deliveries: random.below(10),
-  };
-  return random.chance(0.6) ? [{ hold: inward, events: random.below(4), deliveries: ALL }, outage] : [outage];
-}
+import { drawCalm, drawCrash, drawOutage, drawRoutine, type Stretch } from "./stretches.ts";
 
 export class OutageSchedule implements Schedule {
   readonly #random: Random;
@@ -61,27 +26,35 @@ export class OutageSchedule implements Schedule {
   #arrivalCount = 0;
   /** The current stretch, and those that are drawn to follow it. */
   #stretches: Stretch[];
+  /** The number of aimed crashes that still come before the outages. */
+  #crashes: number;
   #salt: number;
   /** By node: how many messages it has received, with most weight on the last ones. A leader receives most. */
   #activity: number[] = [];
   #lastActor = NO_NODE;
 
-  constructor(random: Random) {
+  constructor(random: Random, crashes = 0) {
+    this.#crashes = crashes;
     this.#random = random;
     this.#events = new LiveEventChooser(random);
     this.#haste = random.pick([0.01, 0.01, 0.05, 0.2]);
     this.#late = random.pick([0, 0, 0, 0.05]);
     this.#seniority = random.pick([0, 0.9, 0.9]);
-    this.#stretches = [drawCalm(random, 2)];
+    this.#stretches = [crashes > 0 ? drawRoutine(random) : drawCalm(random, 2)];
     this.#salt = random.salt();
     this.#aim = new Aim(random);
   }
 
   next<State>(system: System<State>, state: State): WalkStep<State> | null {
     const choices = system.choices(state);
-    const messages = choices.filter(({ instance }) => instance.role === "delivery");
+    const messages = choices.filter(isDelivery);
     for (const key of messages.map(keyOf))
       if (!this.#arrivals.has(key)) this.#arrivals.set(key, this.#arrivalCount++);
+    while (this.#stretches[0].script !== undefined) {
+      const step = this.#scripted(system, state, choices);
+      if (step !== null) return step;
+      this.#advance(system.nodes.length);
+    }
     if (this.#isOver(messages)) this.#advance(system.nodes.length);
     const free = messages.filter((choice) => !this.#isHeld(choice));
     const step =
@@ -91,6 +64,18 @@ export class OutageSchedule implements Schedule {
       this.#delivery(system, state, messages);
     if (step !== null) this.#aim.note(system, state, step);
     return step;
+  }
+
+  /** Returns null at the end of the stretch. */
+  #scripted<State>(system: System<State>, state: State, choices: readonly Choice[]): WalkStep<State> | null {
+    const [stretch] = this.#stretches;
+    const free = choices.filter((one) => isDelivery(one) && !stretch.hold(one));
+    const delivery = stretch.deliveries-- > 0 ? this.#delivery(system, state, free) : null;
+    if (delivery !== null || stretch.events-- <= 0) return delivery;
+    const events = choices.filter(
+      (one) => !isDelivery(one) && stretch.script!(one.instance, () => system.budgetOf?.(state, one) ?? 0),
+    );
+    return firstStep(system, state, this.#random.shuffled(events), this.#random);
   }
 
   #isHeld(choice: Choice): boolean {
@@ -110,6 +95,11 @@ export class OutageSchedule implements Schedule {
     this.#stretches.shift();
     if (this.#stretches.length > 0) return;
     const busiest = this.#activity.indexOf(Math.max(...this.#activity));
+    if (this.#crashes-- > 0) {
+      const others = this.#activity.map((activity, node) => Number(activity > 0 && node !== busiest));
+      this.#stretches = [...drawCrash(random, Math.max(0, random.index(others))), drawRoutine(random)];
+      return;
+    }
     const node = random.chance(0.6) ? busiest : this.#lastActor;
     this.#stretches =
       node === NO_NODE || random.chance(0.1)
@@ -121,7 +111,8 @@ export class OutageSchedule implements Schedule {
   #delivery<State>(system: System<State>, state: State, choices: readonly Choice[]): WalkStep<State> | null {
     const ordered = this.#random.shuffled(choices);
     const arrival = (choice: Choice): number => this.#arrivals.get(keyOf(choice))!;
-    if (this.#random.chance(this.#seniority)) ordered.sort((a, b) => arrival(a) - arrival(b));
+    if (this.#stretches[0].isNewestFirst === true) ordered.sort((a, b) => arrival(b) - arrival(a));
+    else if (this.#random.chance(this.#seniority)) ordered.sort((a, b) => arrival(a) - arrival(b));
     const step = firstStep(system, state, ordered, this.#random);
     if (step === null) return null;
     this.#arrivals.delete(keyOf(step.choice));
@@ -135,7 +126,7 @@ export class OutageSchedule implements Schedule {
     const step = this.#events.next(
       system,
       state,
-      choices.filter(({ instance }) => instance.role !== "delivery"),
+      choices.filter((one) => !isDelivery(one)),
     );
     if (step === null) return null;
     this.#stretches[0].events--;
@@ -143,6 +134,8 @@ export class OutageSchedule implements Schedule {
     return step;
   }
 }
+
+const isDelivery = ({ instance }: Choice): boolean => instance.role === "delivery";
 
 function keyOf({ instance, content }: Choice): number {
   return content + instance.ordinal;

@@ -52,11 +52,28 @@ func (s *server) change(kind pb.ConfChangeType, id uint64) {
 // work handles one Ready, and returns its messages.
 func (s *server) work() []*pb.Message {
 	ready := s.Ready()
-	check(s.storage.Append(ready.Entries))
-	if !raft.IsEmptyHardState(ready.HardState) {
-		check(s.storage.SetHardState(ready.HardState))
+	if s.config.AsyncStorageWrites {
+		return s.workAsync(ready.Messages)
 	}
-	for _, e := range ready.CommittedEntries {
+	s.store(ready.Entries, ready.HardState)
+	s.apply(ready.CommittedEntries)
+	// All committed entries are applied, so a leader has reached the index of each read.
+	for range ready.ReadStates {
+		s.reads = append(s.reads, s.value)
+	}
+	s.Advance(ready)
+	return ready.Messages
+}
+
+func (s *server) store(entries []*pb.Entry, state *pb.HardState) {
+	check(s.storage.Append(entries))
+	if !raft.IsEmptyHardState(state) {
+		check(s.storage.SetHardState(state))
+	}
+}
+
+func (s *server) apply(entries []*pb.Entry) {
+	for _, e := range entries {
 		if e.GetType() == pb.EntryConfChange {
 			change := &pb.ConfChange{}
 			check(proto.Unmarshal(e.GetData(), change))
@@ -65,12 +82,6 @@ func (s *server) work() []*pb.Message {
 			s.value = string(e.GetData())
 		}
 	}
-	// All committed entries are applied, so a leader has reached the index of each read.
-	for range ready.ReadStates {
-		s.reads = append(s.reads, s.value)
-	}
-	s.Advance(ready)
-	return ready.Messages
 }
 
 // run lets these servers work until they are quiet. It returns their messages to all others, which it does not deliver.

@@ -67,4 +67,6 @@ func main() {
 	readAtRemovedLeader(true)
 	crashBeforeHardState(false)
 	crashBeforeHardState(true)
+	crashAfterVoteRequest(false)
+	crashAfterVoteRequest(true)
 }

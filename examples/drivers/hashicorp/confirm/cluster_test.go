@@ -65,6 +65,15 @@ type link struct {
 	mayCampaign   atomic.Bool
 	// Each holds the id of a server, as a string, or nothing.
 	losesAnswersOf, sendsEntriesOnlyTo atomic.Value
+	// Holds a func(), or nothing.
+	onEncodePeer atomic.Value
+}
+
+func (l *link) EncodePeer(id raft.ServerID, address raft.ServerAddress) []byte {
+	if hook, isSet := l.onEncodePeer.Load().(func()); isSet {
+		hook()
+	}
+	return l.InmemTransport.EncodePeer(id, address)
 }
 
 var errLost = errors.New("the message was lost")
@@ -100,6 +109,7 @@ func (l *link) AppendEntriesPipeline(raft.ServerID, raft.ServerAddress) (raft.Ap
 type server struct {
 	*raft.Raft
 	link  link
+	disk  slowStore
 	state register
 }
 
@@ -112,6 +122,7 @@ type setup struct {
 	voters, nonvoters int
 	// Server 0 gets long timeouts. They stand for a pause or a slow clock, which delays the check of its lease.
 	hasSlowLeader bool
+	hasSlowDisks  bool
 }
 
 func configOf(id raft.ServerID) *raft.Config {
@@ -141,11 +152,15 @@ func newCluster(t *testing.T, s setup) *cluster {
 		if i == 0 && s.hasSlowLeader {
 			config.HeartbeatTimeout, config.ElectionTimeout, config.LeaderLeaseTimeout = slow, slow, slow
 		}
-		one := &server{}
+		one := &server{disk: slowStore{InmemStore: store}}
+		var logs raft.LogStore = store
+		if s.hasSlowDisks {
+			logs = &one.disk
+		}
 		_, one.link.InmemTransport = raft.NewInmemTransport(member.Address)
 		check(t, raft.BootstrapCluster(config, store, store, snapshots, &one.link, members))
 		var err error
-		one.Raft, err = raft.NewRaft(config, &one.state, store, store, snapshots, &one.link)
+		one.Raft, err = raft.NewRaft(config, &one.state, logs, store, snapshots, &one.link)
 		check(t, err)
 		t.Cleanup(func() { one.Shutdown() })
 		c.servers = append(c.servers, one)
