@@ -12,7 +12,7 @@
  *
  * This runs the plain `raft-library --simulate --continue` on five libraries, and counts the findings of docs/real-code/FINDINGS.md
  * that it reports. `--against` gives another revision the same drivers and time. The exit code is 1 if this tree reports
- * fewer than 18 of the 24 findings, or one of them more than twice in a run. It also runs two releases of ZooKeeper, dragonboat and two old
+ * fewer than 18 of the 26 findings, or one of them more than twice in a run. It also runs two releases of ZooKeeper, dragonboat and two old
  * versions, which do not count towards these targets.
  */
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";

@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * How to recognize 24 findings of docs/real-code/FINDINGS.md in a report. They are those in the current versions of five
+ * How to recognize 26 findings of docs/real-code/FINDINGS.md in a report. They are those in the current versions of five
  * Raft libraries, except hashicorp-old-voters, microraft-kept-conflict and microraft-prevote-term. A second list has ZooKeeper,
  * dragonboat and old versions.
  *
@@ -73,6 +73,8 @@ export const LIBRARIES = [
     version: "v3.7.0",
     matchers: [
       ["etcd-removed-leader", harm(/^(ReadHasQuorum|Linearizable)/, /Remove/, /Read/)],
+      ["etcd-early-vote", named(/^KeepsCandidacy/)],
+      ["etcd-two-leaders", named(/^VotersAreRecent/)],
       ["etcd-two-leaders", harm(LOSS, CHANGE, /CrashAfter/)],
     ],
   },
@@ -83,6 +85,8 @@ export const LIBRARIES = [
       ["hashicorp-earlier-answer", named(/^ReadHasQuorum \(answer from before/)],
       ["hashicorp-nonvoter", named(/^ReadHasQuorum \(answer of a non-voter/)],
       ["hashicorp-removed-leader", named(/^ReadHasQuorum \(leader is no voter/)],
+      ["hashicorp-661", named(/^VotesOnRequest/)],
+      ["hashicorp-733", harm(/^(CommitsSendersEntry|StateMachineSafety|CommittedOnMajority)/, /Stall/)],
       [
         "hashicorp-older-snapshot",
         harm(/^(KeepsEntries|CommitGrows|NoCrash|Deliver \(the commit index)/, /Snapshot/),

@@ -20,10 +20,10 @@ export const ROWS = [
     words: TWO_NODES,
     fails: [],
   },
-  { name: "etcd-current", driver: driver("v3.7.0", "-step-down -atomic-writes"), fails: [] },
+  { name: "etcd-current", driver: driver("v3.7.0", "-step-down -atomic-writes -hold-votes"), fails: [] },
   {
     name: "etcd-current-five-nodes",
-    driver: driver("v3.7.0", "-step-down -atomic-writes -pre-vote -check-quorum"),
+    driver: driver("v3.7.0", "-step-down -atomic-writes -hold-votes -pre-vote -check-quorum"),
     words: ["--nodes", "5"],
     fails: [],
   },

@@ -4,7 +4,7 @@ import { buildDriver } from "../../dist/cli/bugs/driver-build.js";
 
 /** @param {string} flags */
 const driver = (flags) => () => `${buildDriver("hashicorp", "v1.8.0").command} ${flags}`;
-const ONLY_READ_BUGS = ["--set", "without=add,addLearner,remove,transfer,snapshot,crashAfter"];
+const ONLY_READ_BUGS = ["--set", "without=add,addLearner,remove,transfer,snapshot,crashAfter,stall"];
 
 /** @type {import("./rows.js").Row[]} */
 export const ROWS = [
@@ -20,7 +20,7 @@ export const ROWS = [
     name: "hashicorp-current",
     // With the library's default, nodes take snapshots and restart from them, but a leader sends none.
     driver: driver("--trailing-logs 10240"),
-    words: ["--set", "without=read,crashAfter"],
+    words: ["--set", "without=read,crashAfter,stall"],
     fails: [],
   },
 ];

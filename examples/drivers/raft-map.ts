@@ -1,6 +1,7 @@
 /**
  * Takes the traces of the packaged Raft specs on a real Raft library: `dscheck drive TRACE --map raft-map.ts`.
- * It needs the inputs, view and outputs that docs/real-code/DRIVERS.md lists for Raft.
+ * It needs the inputs, view and outputs that docs/real-code/DRIVERS.md lists for Raft. Each message also needs a `term`, and
+ * an append needs its `entries`, in the form of `log`. Add the library's names for its message types to TYPES.
  */
 import { type Cluster, defineDriveMap, type RealMessage, type ScriptStep } from "dscheck";
 

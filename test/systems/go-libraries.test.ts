@@ -24,12 +24,12 @@ function simulate(driver: string, words: readonly string[] = []): string[] {
   return violations.map(({ property }: { property: string }) => property);
 }
 
-/** Gives inputs to a cluster of one node, and returns the last answer. */
-function afterInputs(driver: string, inputs: readonly (readonly [string, number?])[]) {
+/** Gives inputs to node 1, and returns the last answer. The name "DiskWrite" delivers that message instead. */
+function afterInputs(driver: string, inputs: readonly (readonly [string, number?])[], nodes = 1) {
   const commands = [
     { do: "hello", protocol: 1 },
-    { do: "reset", node: 1, nodes: 1 },
-    ...inputs.map(([input, argument]) => ({ do: "input", input, argument })),
+    { do: "reset", node: 1, nodes },
+    ...inputs.map(([input, argument]) => input === "DiskWrite" ? { do: "deliver", from: 1, message: { type: input } } : { do: "input", input, argument }),
   ];
   const input = commands.map((command) => `${JSON.stringify(command)}\n`).join("");
   return JSON.parse(execSync(driver, { input, encoding: "utf8" }).trim().split("\n").at(-1)!);
@@ -69,12 +69,23 @@ describe("etcd", () => {
     expect(view).toMatchObject({ commit, log: [{ value: null }, { value: 7 }] });
   });
 
+  test.each([
+    ["", [["timeout"]], 1, ["MsgVote", "DiskWrite"]],
+    ["", [["timeout"], ["restart"]], 0, []],
+    ["", [["timeout"], ["DiskWrite"], ["restart"]], 1, []],
+    ["-hold-votes", [["timeout"]], 1, ["DiskWrite"]],
+    ["-hold-votes", [["timeout"], ["DiskWrite"]], 1, ["MsgVote"]],
+  ] as const)("an asynchronous write is a step of its own: %j %j", (flags, inputs, term, types) => {
+    const { view, sent = [] } = afterInputs(etcd("v3.7.0", `-async-nodes 1 ${flags}`), inputs, 2);
+    expect([view.term, sent.map(({ type }: { type: string }) => type)]).toEqual([term, types]);
+  });
+
   test("a simulation finds the stale read of a removed leader", () => {
     expect(simulate(etcd("v3.7.0"), TWO_NODES)).toEqual(["Linearizable"]);
   });
 
   test("a simulation with all inputs finds nothing else", () => {
-    expect(simulate(etcd("v3.7.0", "-step-down -atomic-writes"))).toEqual([]);
+    expect(simulate(etcd("v3.7.0", "-step-down -atomic-writes -hold-votes"))).toEqual([]);
   });
 
   test("a program without dscheck shows the findings", () => {
@@ -83,6 +94,8 @@ describe("etcd", () => {
       'StepDownOnRemoval true: server 2 applied "new", then server 1 read []',
       "atomic writes false: server 1 committed entry 5 of term 2, server 3 committed entry 5 of term 3",
       "atomic writes true: server 1 committed entry 5 of term 2, server 3 committed entry 4 of term 2",
+      "asynchronous writes false: server 1 committed entry 3 of term 2, server 3 committed entry 2 of term 2",
+      "asynchronous writes true: server 1 committed entry 3 of term 2, server 3 committed entry 3 of term 3",
     ]);
   });
 });

@@ -11,14 +11,14 @@ const driver = (flags: string): string => `${buildDriver("hashicorp", "v1.8.0").
 function simulateReads(flags: string, words: readonly string[]) {
   const { stdout } = dscheck([
     ...["raft-library", "--set", `driver=${driver(flags)}`, "--simulate", "--max-seconds", "240"],
-    ...["--set", "without=add,addLearner,remove,transfer,snapshot,crashAfter", ...words, "--format", "json"],
+    ...["--set", "without=add,addLearner,remove,transfer,snapshot,crashAfter,stall", ...words, "--format", "json"],
   ]);
   return JSON.parse(stdout);
 }
 
-function answers(commands: readonly object[]): unknown[] {
+function answers(commands: readonly object[], flags = "") {
   const input = commands.map((command) => `${JSON.stringify(command)}\n`).join("");
-  const lines = execSync(driver("--no-prevote"), { input, encoding: "utf8" }).trim().split("\n");
+  const lines = execSync(driver(`--no-prevote ${flags}`), { input, encoding: "utf8" }).trim().split("\n");
   return lines.map((line) => JSON.parse(line));
 }
 
@@ -62,6 +62,39 @@ test("the driver keeps the write before a crash, and drops the messages after it
   });
 });
 
+test.each([
+  ["", 2],
+  ["--candidate-first", undefined],
+])("with the flags %j, a crash inside the second vote leaves the vote %j", (flags, vote) => {
+  const wire = JSON.stringify({ ProtocolVersion: 3, Addr: btoa("2"), Term: 2, LastLogIndex: 1, LastLogTerm: 1 });
+  const [, voted, , crashed] = answers([
+    RESET,
+    { do: "deliver", from: 2, message: { type: "RequestVoteRequest", call: 1, wire } },
+    { do: "input", input: "crashAfter", argument: 2 },
+    { do: "input", input: "timeout" },
+  ], flags);
+  expect([voted.view.vote, crashed.view.term, crashed.view.vote]).toEqual([2, 3, vote]);
+});
+
+test("a stalled replicator sends no entry, but the commit index of the new leader's first entry", () => {
+  const answer = (call: number, fields: object) => ({
+    do: "deliver",
+    message: { type: "Response", call, wire: JSON.stringify({ Term: 2, ...fields }) },
+  });
+  const all = answers([
+    RESET,
+    { do: "input", input: "stall" },
+    { do: "input", input: "timeout" },
+    answer(1, { Granted: true }),
+    answer(3, { Success: true }),
+    answer(4, { Success: true }),
+    { do: "input", input: "heartbeat" },
+  ]);
+  const [late] = all.at(-1).sent;
+  expect(late).toMatchObject({ type: "AppendEntriesRequest", index: 1, commit: 2 });
+  expect(late.entries).toBeUndefined();
+});
+
 test("the driver reports a panic in a goroutine of the library, and works after a reset", () => {
   const Entries = [{ Index: 2, Term: 2, Type: 99 }];
   const wire = JSON.stringify({ ProtocolVersion: 3, Term: 2, Entries, LeaderCommitIndex: 2 });
@@ -77,5 +110,5 @@ test("the library shows each bug without dscheck", () => {
     ["test", "-vet=off", "-v", "./confirm"],
     join(ROOT, "examples/drivers/hashicorp"),
   );
-  expect(text.match(/^--- PASS/gm)).toHaveLength(10);
+  expect(text.match(/^--- PASS/gm)).toHaveLength(11);
 });

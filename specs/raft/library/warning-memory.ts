@@ -110,18 +110,14 @@ function couldVote({ term, log }: Sender, candidate: RaftView): boolean {
   return theirs < own || (theirs === own && log.size <= candidate.log.size);
 }
 
-/** Whether the node's election timer makes it send requests to other nodes. */
-export function campaigns({ watched: { node, input, sent }, hasRestarted }: SeenStep): boolean {
-  return input === "timeout" && !hasRestarted && sent.some(({ to }) => to !== node);
-}
+export const sendsToPeers = ({ watched: { node, sent } }: SeenStep): boolean => sent.some(({ to }) => to !== node);
 
 /** A pre-vote does not raise the term, and promises nothing. */
 function candidacyAfter(step: SeenStep, { candidacy }: NodeMemory): NodeMemory["candidacy"] {
   const { before, after } = step.watched;
   if (step.hasRestarted) return null;
-  return campaigns(step) && after.term > before.term
-    ? value({ term: after.term, length: before.log.size })
-    : candidacy;
+  const asks = after.role === "candidate" && after.term > before.term && sendsToPeers(step);
+  return asks ? value({ term: after.term, length: before.log.size }) : candidacy;
 }
 
 /** Adds the node's messages, and the entries that they acknowledge. */
@@ -135,7 +131,7 @@ export function afterSending(old: Memory, step: SeenStep): Memory {
       : Math.min(own.acknowledged, step.kept);
   const candidacy = candidacyAfter(step, own);
   const nodes =
-    acknowledged === own.acknowledged && candidacy === own.candidacy
+    acknowledged === own.acknowledged && is(candidacy, own.candidacy)
       ? old.nodes
       : old.nodes.set(node.number - 1, changed(own, { acknowledged, candidacy }));
   const sender = value({

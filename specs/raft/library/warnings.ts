@@ -10,11 +10,11 @@ import { leads, type RaftView, staysLeader, votersIn } from "./view.ts";
 import {
   afterReceiving,
   afterSending,
-  campaigns,
   emptyMemory,
   type Memory,
   type SeenStep,
   seenStep,
+  sendsToPeers,
 } from "./warning-memory.ts";
 
 const MEANINGS: Readonly<Record<WarningName, string>> = {
@@ -25,7 +25,7 @@ const MEANINGS: Readonly<Record<WarningName, string>> = {
   MatchFromOwnTerm: "an answer from an older term raises no match index",
   ElectedByMajority: "a new leader has heard from a majority of its voters, whose logs were not newer",
   OneChange: "a leader has at most one uncommitted change of the voters",
-  VotesOnRequest: "a node gives its vote only to itself, or to the node whose message it handles",
+  VotesOnRequest: "a node gives its vote only to itself, or to the candidate whose message it handles",
   KeepsCandidacy:
     "a restart does not undo both the term and the entries with which a node has asked for votes",
   VotersAreRecent: "a candidate is at most one change of the voters behind its own log",
@@ -203,10 +203,11 @@ function withChange(memory: Memory, step: SeenStep, plan: Plan): Memory {
 }
 
 /** A restart may return to the vote of an earlier term, if the later term was not yet synced. */
-function unrequestedVote({ watched: { node, before, after, received } }: SeenStep): string | null {
+function unrequestedVote({ watched: { node, before, after, received }, sender }: SeenStep): string | null {
   const { term, vote } = after;
   if (!vote || term < before.term || (term === before.term && vote === before.vote)) return null;
-  if (vote === node.number || vote === received?.from.number) return null;
+  const mayBeRequest = sender === null || sender.log === null || sender.term >= term;
+  if (vote === node.number || (vote === received?.from.number && mayBeRequest)) return null;
   return `vote without a request: ${node.name} has given its vote of term ${term} to n${vote}`;
 }
 
@@ -224,8 +225,9 @@ function lostCandidacy(step: SeenStep, memory: Memory, plan: Plan): string | nul
  * majorities. Libraries differ in when a node counts itself, so the difference must include a third node.
  */
 function outdatedVoters(step: SeenStep, { configurations }: Memory, plan: Plan): string | null {
-  const { node, before } = step.watched;
-  const other = campaigns(step) ? configurations.get(keyOf(before.log, before.log.size)) : undefined;
+  const { node, before, input } = step.watched;
+  const campaigns = input === "timeout" && sendsToPeers(step);
+  const other = campaigns ? configurations.get(keyOf(before.log, before.log.size)) : undefined;
   if (other === undefined) return null;
   const voters = votersIn(before, plan);
   const disputed = voters.concat(other.voters).filter((j) => voters.includes(j) !== other.voters.includes(j));

@@ -118,6 +118,37 @@ describe.each(CASES)("the planted bug %s", (bug, steps, warning) => {
     expect(warningsOn(modelWith("none"), steps)).toEqual([]));
 });
 
+test("a crash between the two writes of a vote gets a warning, and a crash after one whole write gets none", () => {
+  const steps = [...SETTLED, "Transfer(n1, n2)", "CrashAfter(n2, 1)", deliver(1, 2)];
+  expect(warningsOn(modelWith("tears-vote"), steps)).toEqual([
+    "VotesOnRequest: vote without a request: n2 has given its vote of term 2 to n1",
+  ]);
+  expect(warningsOn(modelWith("shows-vote"), steps)).toEqual([]);
+});
+
+test("a restart must not undo the term and the entries of a request for votes", () => {
+  const warningsAfter = (bug: string, steps: readonly string[]): string[] =>
+    warningsOn(modelWith(bug, { without: "KeepsEntries" }), [...SETTLED, ...steps, "Restart(n2)"]);
+  const campaign = ["Transfer(n1, n2)", deliver(1, 2)];
+  expect(warningsAfter("never-syncs", campaign)).toEqual([
+    "KeepsCandidacy: term and entries lost: n2 has asked for votes in term 2 with entry 1, but restarts in term 0 without that entry",
+  ]);
+  expect(warningsAfter("none", campaign)).toEqual([]);
+  // This starts only a pre-vote.
+  expect(warningsAfter("never-syncs", ["Timeout(n2)"])).toEqual([]);
+});
+
+test("a candidate may be one change of the voters behind, but not two", () => {
+  const changes = [...SETTLED, "Remove(n1, n3)", ...exchanges(1, 1, 2), "Add(n1, n4)", ...exchanges(1, 1, 2)];
+  const warningsAfter = (bug: string, steps: readonly string[]): string[] =>
+    warningsOn(modelWith(bug, { without: "VotersFollowLog" }), [...changes, ...steps, "Timeout(n2)"]);
+  expect(warningsAfter("follows-config-late", [])).toEqual([]);
+  expect(warningsAfter("follows-config-late", ["Restart(n2)"])).toEqual([
+    "VotersAreRecent: n2 campaigns among the voters 1, 2, 3, but n1 has committed the same log with the voters 1, 2, 4",
+  ]);
+  expect(warningsAfter("none", ["Restart(n2)"])).toEqual([]);
+});
+
 test("a read that a follower confirms gets no warning", () => {
   expect(warningsOn(modelWith("none"), [...SETTLED, "Read(n1)", ...exchanges(1, 1, 2)])).toEqual([]);
 });

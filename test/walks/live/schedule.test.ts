@@ -1,18 +1,19 @@
 /** The schedule of walks on live nodes, on a system in which a node pings its peers and they answer. */
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { progressText } from "../../../src/report/progress/progress.ts";
 import { crashName } from "../../../src/walks/failure-names.ts";
-import { drawOutage, OutageSchedule } from "../../../src/walks/live/outages.ts";
+import { OutageSchedule } from "../../../src/walks/live/outages.ts";
+import { drawOutage } from "../../../src/walks/live/stretches.ts";
 import { Random } from "../../../src/walks/random.ts";
 import type { ActionInstance, Choice, System, WalkStep } from "../../../src/walks/system.ts";
 import { walk } from "../../../src/walks/walk.ts";
 
-const KIND = { ping: 0, rare: 1, request: 2, answer: 3 };
+const KIND = { ping: 0, rare: 1, request: 2, answer: 3, crash: 4 };
 const NODES = [0, 1, 2];
 type Messages = readonly Choice[];
 
 function choiceOf(kind: number, from: number, to: number, content = 0): Choice {
-  const role = kind < KIND.request ? "local" : "delivery";
+  const role = kind === KIND.crash ? "fault" : kind < KIND.request ? "local" : "delivery";
   return {
     instance: { ordinal: 9 * kind + 3 * from + to, kind, role, from, to, words: [] },
     message: -1,
@@ -27,9 +28,10 @@ function sentBy({ kind, from, to }: ActionInstance, step: number): Choice[] {
   return peers.map((peer) => choiceOf(KIND.request, from, peer, 100 * step));
 }
 
-function walked(number: number): { steps: readonly WalkStep<Messages>[]; evaluations: number } {
+function walked(number: number, crashes = 0): { steps: readonly WalkStep<Messages>[]; evaluations: number } {
   let evaluations = 0;
-  const events = NODES.flatMap((node) => [choiceOf(KIND.ping, node, node), choiceOf(KIND.rare, node, node)]);
+  const kinds = [KIND.ping, KIND.rare, ...(crashes > 0 ? [KIND.crash] : [])];
+  const events = NODES.flatMap((node) => kinds.map((kind) => choiceOf(kind, node, node)));
   const system: System<Messages> = {
     nodes: NODES.map(String),
     instances: [],
@@ -57,7 +59,7 @@ function walked(number: number): { steps: readonly WalkStep<Messages>[]; evaluat
   };
   const { steps } = walk(
     system,
-    new OutageSchedule(new Random(1, number)),
+    new OutageSchedule(new Random(1, number), crashes),
     { start: 0, steps: [], failure: null },
     200,
   );
@@ -83,6 +85,37 @@ test("most walks, but not all, leave out a kind with a small budget", () => {
   );
   expect(using.length).toBeGreaterThan(3);
   expect(using.length).toBeLessThan(30);
+});
+
+describe("an aimed crash", () => {
+  const crashes = Array.from({ length: 100 }, (_, number) => {
+    const { steps } = walked(number, 1);
+    const at = steps.findIndex(({ choice }) => choice.instance.kind === KIND.crash);
+    const ofNode = (some: typeof steps) => some.filter(({ node }) => node === steps[at].node).map(({ choice }) => choice);
+    return { others: steps.slice(0, at), after: ofNode(steps.slice(at + 1)), node: steps[at].node };
+  });
+
+  test("often follows several rare events of other nodes", () => {
+    const isRare = ({ choice }: WalkStep<Messages>): boolean => choice.instance.kind === KIND.rare;
+    const following = crashes.filter(({ others, node }) => others.slice(-3).every((step) => isRare(step) && step.node !== node));
+    expect(following.length).toBeGreaterThan(35);
+  });
+
+  test("lets a node catch up from its newest message", () => {
+    const backlogs = crashes
+      .map(({ after }) => after.slice(0, after.findIndex(({ instance }) => instance.role !== "delivery")).map(({ content }) => content))
+      .filter((contents) => contents.length > 1);
+    expect(backlogs.length).toBeGreaterThan(5);
+    for (const contents of backlogs) expect(contents).toEqual(contents.toSorted((a, b) => b - a));
+  });
+
+  test("then lets the node act before it gets another message", () => {
+    for (const { after } of crashes) {
+      const roles = after.map(({ instance }) => instance.role);
+      const first = roles.indexOf("local");
+      expect(roles.slice(first, first + 3)).toEqual(["local", "local", "local"]);
+    }
+  });
 });
 
 test("an outage cuts off the given node with at most half of the nodes", () => {
