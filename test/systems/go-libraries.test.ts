@@ -29,7 +29,11 @@ function afterInputs(driver: string, inputs: readonly (readonly [string, number?
   const commands = [
     { do: "hello", protocol: 1 },
     { do: "reset", node: 1, nodes },
-    ...inputs.map(([input, argument]) => input === "DiskWrite" ? { do: "deliver", from: 1, message: { type: input } } : { do: "input", input, argument }),
+    ...inputs.map(([input, argument]) =>
+      input === "DiskWrite"
+        ? { do: "deliver", from: 1, message: { type: input } }
+        : { do: "input", input, argument },
+    ),
   ];
   const input = commands.map((command) => `${JSON.stringify(command)}\n`).join("");
   return JSON.parse(execSync(driver, { input, encoding: "utf8" }).trim().split("\n").at(-1)!);

@@ -11,14 +11,22 @@ const driver = (flags: string): string => `${buildDriver("hashicorp", "v1.8.0").
 function simulateReads(flags: string, words: readonly string[]) {
   const { stdout } = dscheck([
     ...["raft-library", "--set", `driver=${driver(flags)}`, "--simulate", "--max-seconds", "240"],
-    ...["--set", "without=add,addLearner,remove,transfer,snapshot,crashAfter,stall", ...words, "--format", "json"],
+    ...[
+      "--set",
+      "without=add,addLearner,remove,transfer,snapshot,crashAfter,stall",
+      ...words,
+      "--format",
+      "json",
+    ],
   ]);
   return JSON.parse(stdout);
 }
 
 function answers(commands: readonly object[], flags = "") {
   const input = commands.map((command) => `${JSON.stringify(command)}\n`).join("");
-  const lines = execSync(driver(`--no-prevote ${flags}`), { input, encoding: "utf8" }).trim().split("\n");
+  const lines = execSync(driver(`--no-prevote ${flags}`), { input, encoding: "utf8" })
+    .trim()
+    .split("\n");
   return lines.map((line) => JSON.parse(line));
 }
 
@@ -66,13 +74,22 @@ test.each([
   ["", 2],
   ["--candidate-first", undefined],
 ])("with the flags %j, a crash inside the second vote leaves the vote %j", (flags, vote) => {
-  const wire = JSON.stringify({ ProtocolVersion: 3, Addr: btoa("2"), Term: 2, LastLogIndex: 1, LastLogTerm: 1 });
-  const [, voted, , crashed] = answers([
-    RESET,
-    { do: "deliver", from: 2, message: { type: "RequestVoteRequest", call: 1, wire } },
-    { do: "input", input: "crashAfter", argument: 2 },
-    { do: "input", input: "timeout" },
-  ], flags);
+  const wire = JSON.stringify({
+    ProtocolVersion: 3,
+    Addr: btoa("2"),
+    Term: 2,
+    LastLogIndex: 1,
+    LastLogTerm: 1,
+  });
+  const [, voted, , crashed] = answers(
+    [
+      RESET,
+      { do: "deliver", from: 2, message: { type: "RequestVoteRequest", call: 1, wire } },
+      { do: "input", input: "crashAfter", argument: 2 },
+      { do: "input", input: "timeout" },
+    ],
+    flags,
+  );
   expect([voted.view.vote, crashed.view.term, crashed.view.vote]).toEqual([2, 3, vote]);
 });
 

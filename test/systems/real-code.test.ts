@@ -16,7 +16,9 @@ function search(version: string, words: readonly string[]) {
   const old = version.startsWith("v3.1") ? ["-tags", "v31", "-modfile", `${version}.mod`] : [];
   const text = readFileSync(join(EXAMPLE, "spec.ts"), "utf8");
   const flags = old.length > 0 ? "" : " -async-nodes= -batching-nodes=";
-  const edited = text.replace("../../../", ROOT.replaceAll("\\", "/")).replace('"./driver"', `"./driver${flags}"`);
+  const edited = text
+    .replace("../../../", ROOT.replaceAll("\\", "/"))
+    .replace('"./driver"', `"./driver${flags}"`);
   const spec = scratch.write(`${version}/spec.ts`, edited);
   output("go", ["build", "-buildvcs=false", ...old, "-o", join(spec, "../driver")], EXAMPLE);
   const { implementation, verdict, states, violations } = JSON.parse(

@@ -110,7 +110,8 @@ function couldVote({ term, log }: Sender, candidate: RaftView): boolean {
   return theirs < own || (theirs === own && log.size <= candidate.log.size);
 }
 
-export const sendsToPeers = ({ watched: { node, sent } }: SeenStep): boolean => sent.some(({ to }) => to !== node);
+export const sendsToPeers = ({ watched: { node, sent } }: SeenStep): boolean =>
+  sent.some(({ to }) => to !== node);
 
 /** A pre-vote does not raise the term, and promises nothing. */
 function candidacyAfter(step: SeenStep, { candidacy }: NodeMemory): NodeMemory["candidacy"] {

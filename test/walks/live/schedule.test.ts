@@ -91,19 +91,29 @@ describe("an aimed crash", () => {
   const crashes = Array.from({ length: 100 }, (_, number) => {
     const { steps } = walked(number, 1);
     const at = steps.findIndex(({ choice }) => choice.instance.kind === KIND.crash);
-    const ofNode = (some: typeof steps) => some.filter(({ node }) => node === steps[at].node).map(({ choice }) => choice);
+    const ofNode = (some: typeof steps) =>
+      some.filter(({ node }) => node === steps[at].node).map(({ choice }) => choice);
     return { others: steps.slice(0, at), after: ofNode(steps.slice(at + 1)), node: steps[at].node };
   });
 
   test("often follows several rare events of other nodes", () => {
     const isRare = ({ choice }: WalkStep<Messages>): boolean => choice.instance.kind === KIND.rare;
-    const following = crashes.filter(({ others, node }) => others.slice(-3).every((step) => isRare(step) && step.node !== node));
+    const following = crashes.filter(({ others, node }) =>
+      others.slice(-3).every((step) => isRare(step) && step.node !== node),
+    );
     expect(following.length).toBeGreaterThan(35);
   });
 
   test("lets a node catch up from its newest message", () => {
     const backlogs = crashes
-      .map(({ after }) => after.slice(0, after.findIndex(({ instance }) => instance.role !== "delivery")).map(({ content }) => content))
+      .map(({ after }) =>
+        after
+          .slice(
+            0,
+            after.findIndex(({ instance }) => instance.role !== "delivery"),
+          )
+          .map(({ content }) => content),
+      )
       .filter((contents) => contents.length > 1);
     expect(backlogs.length).toBeGreaterThan(5);
     for (const contents of backlogs) expect(contents).toEqual(contents.toSorted((a, b) => b - a));
