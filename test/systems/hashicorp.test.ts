@@ -90,7 +90,7 @@ test.each([
     ],
     flags,
   );
-  expect([voted.view.vote, crashed.view.term, crashed.view.vote]).toEqual([2, 3, vote]);
+  expect([voted.view.storedVote, crashed.view.term, crashed.view.storedVote]).toEqual([2, 3, vote]);
 });
 
 test("a stalled replicator sends no entry, but the commit index of the new leader's first entry", () => {

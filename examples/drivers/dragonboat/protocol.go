@@ -55,7 +55,7 @@ type view struct {
 	Role     string    `json:"role"`
 	Log      []entry   `json:"log"`
 	Commit   uint64    `json:"commit"`
-	Applied  *uint64   `json:"applied,omitempty"`
+	Applied  *uint64   `json:"appliedCount,omitempty"`
 	Snapshot uint64    `json:"snapshot,omitempty"`
 	Match    []*uint64 `json:"match,omitempty"`
 	Next     []*uint64 `json:"next,omitempty"`

@@ -30,7 +30,7 @@ type node struct {
 type view struct {
 	Term     uint64  `json:"term"`
 	Role     string  `json:"role"`
-	Vote     int     `json:"vote,omitempty"`
+	Vote     int     `json:"storedVote,omitempty"`
 	Commit   uint64  `json:"commit"`
 	Log      []entry `json:"log"`
 	Snapshot int     `json:"snapshot"`

@@ -60,7 +60,7 @@ export function declareSystem(m: Model, plan: Plan, driver: DriverOptions, varie
     network,
     indexes: {
       first: plan.hello.firstIndex ?? 1,
-      fields: ["commit", "applied", "snapshot", "match", "next"],
+      fields: ["commit", "snapshot", "match", "next"],
     },
     routine: [...ROUTINE, ...plan.timers.map(actionName)],
     direct: DIRECT,

@@ -18,9 +18,9 @@ export interface RaftView {
   /** The number of committed entries. */
   readonly commit: number;
   /** The number of applied entries, if that may be less than `commit`. */
-  readonly applied?: number;
+  readonly appliedCount?: number;
   /** The node that has this node's vote in `term`; 0 or null for none. */
-  readonly vote?: number | null;
+  readonly storedVote?: number | null;
   /** The number of entries of `log` that are compacted. */
   readonly snapshot?: number;
   /** The configuration that the node uses, as node numbers. */
@@ -82,9 +82,10 @@ export function expectOptionalFields(view: RaftView, plan: Plan): void {
   if (plan.needsVoters && !("voters" in view))
     refuse("voters", "present in a check with learners or membership changes");
   if (!(view.commit >= 0)) refuse("commit", `the number of committed entries, not ${view.commit}`);
-  for (const field of ["snapshot", "applied"] as const)
+  for (const field of ["snapshot", "appliedCount"] as const)
     if (!Number.isInteger(view[field] ?? 0)) refuse(field, "a number of entries");
-  if (view.vote && !isNode(view.vote)) refuse("vote", `null or a number from 0 to ${plan.size}`);
+  if (view.storedVote && !isNode(view.storedVote))
+    refuse("storedVote", `null or a number from 0 to ${plan.size}`);
   for (const field of ["voters", "learners"] as const) {
     const list = view[field] ?? null;
     if (list !== null && !(List.isList(list) && list.every(isNode)))

@@ -110,7 +110,7 @@ function droppedEntries(step: SeenStep, memory: Memory, plan: Plan): string | nu
 /** By LogMatching, the last term and the length identify a log. */
 const keyOf = (log: RaftView["log"], applied: number): string => `${log.last()?.term} ${log.size} ${applied}`;
 
-const appliedIn = ({ applied, commit }: RaftView): number => applied ?? commit;
+const appliedIn = ({ appliedCount, commit }: RaftView): number => appliedCount ?? commit;
 
 /** Returns null if the step cannot break VotersFollowLog. */
 function configurationKey({ watched: { before, after }, kept }: SeenStep, plan: Plan): string | null {
@@ -204,8 +204,8 @@ function withChange(memory: Memory, step: SeenStep, plan: Plan): Memory {
 
 /** A restart may return to the vote of an earlier term, if the later term was not yet synced. */
 function unrequestedVote({ watched: { node, before, after, received }, sender }: SeenStep): string | null {
-  const { term, vote } = after;
-  if (!vote || term < before.term || (term === before.term && vote === before.vote)) return null;
+  const { term, storedVote: vote } = after;
+  if (!vote || term < before.term || (term === before.term && vote === before.storedVote)) return null;
   const mayBeRequest = sender === null || sender.log === null || sender.term >= term;
   if (vote === node.number || (vote === received?.from.number && mayBeRequest)) return null;
   return `vote without a request: ${node.name} has given its vote of term ${term} to n${vote}`;
