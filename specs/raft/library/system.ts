@@ -58,10 +58,7 @@ export function declareSystem(m: Model, plan: Plan, driver: DriverOptions, varie
     ...driver,
     ...(hasNonVoters ? { members: { voters, learners } } : {}),
     network,
-    indexes: {
-      first: plan.hello.firstIndex ?? 1,
-      fields: ["commit", "snapshot", "match", "next"],
-    },
+    indexes: { first: plan.hello.firstIndex ?? 1, fields: ["commit", "snapshot", "match", "next"] },
     routine: [...ROUTINE, ...plan.timers.map(actionName)],
     direct: DIRECT,
     observe(s, step) {
