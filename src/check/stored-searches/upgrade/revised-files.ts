@@ -108,7 +108,7 @@ export const REVISED_FILES: readonly string[] = [
   "raft/library/recovery.ts a756905896f686ff 7763ae26eacff56d 705363feb5ba07bd@14 a756905896f686ff@19",
   "raft/library/safety.ts cabb0220b0b06c9f 5efe04443f42d86e cabb0220b0b06c9f@19",
   "raft/library/shapes.ts 5dac45f306a1aa3a 9d5ca81f473d22f6 f236703f150b13aa@15 ae7dfe9a1c6036fb@19",
-  "raft/library/system.ts 67869d0eeb549d63 e383a20432687912 d217327cc5a8ee75@14 5b0b9386b97a9751@15 0bf093c0221d3f85@18 db1e6b7935ee6884@19",
+  "raft/library/system.ts db1e6b7935ee6884 e383a20432687912 d217327cc5a8ee75@14 5b0b9386b97a9751@15 0bf093c0221d3f85@18 db1e6b7935ee6884@19",
   "raft/library/view.ts 6c85a13f95552a3a 05367680aeafb517 ea75801b160b0eb4@14 0f5e4c5b60494d3a@18 517bb9f4cdc67c89@19",
   "raft/library/warning-memory.ts 54420858e8f1690a bd6a1f78644d19ed d6b4a8116fcbf163@19",
   "raft/library/warnings.ts f899138feef72b5d 8e2baf8e1d4fe055 3baf300513ae5e69@15 c95ee43b73fa24b8@19",
