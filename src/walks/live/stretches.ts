@@ -46,7 +46,7 @@ export function drawOutage(random: Random, node: number, nodeCount: number): Str
 }
 
 /** The events that a stretch takes, each with the same probability. `budget` returns the limit that the event spends. */
-export type Script = (instance: ActionInstance, budget: () => number) => boolean;
+type Script = (instance: ActionInstance, budget: () => number) => boolean;
 
 function scripted(hold: Hold, events: number, script: Script): Stretch {
   return { hold, events, deliveries: ALL * (events + 1), script };
