@@ -28,6 +28,7 @@ export function declareCalls(tla: TlaModel, shown: (value: TlaValue) => ItfValue
     actions[at] = {
       ...declared,
       call: callOf(tla, action, shown),
+      forChoice: () => tla.forChoice(action),
       location: isDisjunct ? startOf(action.term) : declared.location,
     };
   }

@@ -2,6 +2,8 @@
 import { describe, expect, test } from "vitest";
 import { callsSoFar } from "../../src/engine/evaluation/call-frame.ts";
 import { instancesOf } from "../../src/engine/evaluation/instances.ts";
+import { differentStates } from "../../src/engine/step/choice.ts";
+import { Stepper, type Successor } from "../../src/engine/step/stepper.ts";
 import { explore } from "../support/engine.ts";
 import type { TlaCase } from "./models.ts";
 import { modelOf, resultOf } from "./support.ts";
@@ -25,6 +27,23 @@ Next == (\E p \in 1..4 : Step(p)) /\ UNCHANGED other`,
   };
   expect(instancesOf(modelOf(one).actions)).toHaveLength(4);
   expect(searched(one)).toMatchObject({ generated: 1 + 48 * 5 ** 4, distinct: 5 ** 4 });
+});
+
+test("a scenario's choice counts successors as in release 1.0.0, which did not divide this action", () => {
+  const stepper = new Stepper(
+    modelOf({
+      text: raw`VARIABLES c, f
+Init == c \in {{1, 2, 3}, {1, 2, 4}, {1, 3, 4}, {2, 3, 4}} /\ f = [p \in 1..4 |-> 0]
+Add(p, n) == f' = [f EXCEPT ![p] = (f[p] + n) % 8]
+Next == UNCHANGED c /\ \E d \in {0, 2} : (\E p \in c : Add(p, d + 1)) \/ (\E p \in c : Add(p, d + 2))`,
+    }),
+  );
+  const { successors } = stepper.expand(stepper.initialStates()[0]!);
+  const shown = (steps: readonly Successor[]) =>
+    steps.map(({ parts }) => (stepper.stateOf(parts).f as number[]).join("")).join(" ");
+  const asWritten = "1000 0100 0010 2000 0200 0020 3000 0300 0030 4000 0400 0040";
+  expect(shown(successors)).not.toBe(asWritten);
+  expect(shown(differentStates(stepper, successors))).toBe(asWritten);
 });
 
 describe("a quantifier over a set that Init chooses", () => {
@@ -67,6 +86,11 @@ Next == \E p \in 1..3 : ${next}`,
     const shrinking = raw`p \in DOMAIN f /\ f' = [q \in 1..p |-> IF q = p THEN 1 ELSE f[q]]`;
     // The initial state, then <<1>>, <<0, 1>> and <<0, 0, 1>>. Each has a successor for each of its keys.
     expect(resultOf(modelOf(caseOf(shrinking)))).toBe("10 generated, 4 distinct");
+  });
+
+  test("fails on its first wrong entry, also if that is a copied one", () => {
+    const next = raw`f' = [q \in 0..3 |-> IF q = 3 THEN 1 \div f[1] ELSE f[q]]`;
+    expect(explore(modelOf(caseOf(next))).violations[0]!.message).toContain("0 is not in the domain");
   });
 
   test("fails on a key that the variable lacks", () => {

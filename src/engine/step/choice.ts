@@ -5,7 +5,7 @@
  */
 
 import { firstByKey } from "../../base/maps.ts";
-import { messagesFor } from "../evaluation/instances.ts";
+import { instancesOf, messagesFor } from "../evaluation/instances.ts";
 import { isFields, matches } from "./pattern.ts";
 import { argumentsOf } from "./step-text.ts";
 import { type Parts, readerOf, type Stepper, type Successor } from "./stepper.ts";
@@ -19,9 +19,24 @@ export function outcomeKey(
   return `${stepper.keyOf(step.parts)}\u0100${stepper.labelOf(step)?.key ?? ""}`;
 }
 
-/** Returns the first successor for each distinct next state and label. */
+/** Returns the first successor for each distinct next state and label, in the order in which `choice` counts them. */
 export function differentStates(stepper: Stepper, successors: readonly Successor[]): Successor[] {
-  return firstByKey(successors, (step) => outcomeKey(stepper, step));
+  const different = firstByKey(successors, (step) => outcomeKey(stepper, step));
+  return different.length > 1 && different[0].instance.action.forChoice !== undefined
+    ? sortedForChoice(stepper, different)
+    : different;
+}
+
+function sortedForChoice(stepper: Stepper, steps: readonly Successor[]): Successor[] {
+  const keyOf = (step: Successor): string => `${step.text} ${outcomeKey(stepper, step)}`;
+  const actions = [...new Set(steps.map(({ instance }) => instance.action))];
+  const order = instancesOf(actions.map((action) => ({ ...action, ...action.forChoice!() })))
+    .flatMap((instance) => stepper.expandBy(instance, null, steps[0].from).successors)
+    .map(keyOf);
+  const places = new Map([...new Set(order)].map((key, at) => [key, at]));
+  // A piece that throws has no successors, although a part of it may have some.
+  const placeOf = new Map(steps.map((step) => [step, places.get(keyOf(step)) ?? places.size]));
+  return steps.toSorted((a, b) => placeOf.get(a)! - placeOf.get(b)!);
 }
 
 /** Returns the distinct initial states, in the spec's order. */

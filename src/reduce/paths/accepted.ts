@@ -93,6 +93,7 @@ const OF_ACTION: Readonly<Record<keyof ActionDefinition, Row>> = {
   namesBudget: ACCEPTED,
   run: ACCEPTED,
   call: ACCEPTED,
+  forChoice: ACCEPTED,
   location: ACCEPTED,
   members: { refuses: "a split variable" },
   seenArguments: SEES,

@@ -9,13 +9,19 @@ import { Divider, type Piece } from "./pieces.ts";
 import { profileOf } from "./sampling-profile.ts";
 import { ONE_ROW, type TlaAction } from "./split.ts";
 
-type Pieces<Code> = readonly (Piece & { readonly run: Code })[];
+export type Pieces<Code> = readonly (Piece & { readonly run: Code })[];
+
+/**
+ * `action` and `predicate` are for the search. A scenario's `choice` counts the successors of an action in the order of its
+ * pieces for `choice`. Stored scenarios rely on that order, so no new rule may apply to it.
+ */
+type Purpose = "action" | "predicate" | "choice";
 
 const divisions = new WeakMap<Program, Map<string, Division>>();
 
 export class Division {
   readonly #program: Program;
-  readonly #divider: (kind: "action" | "predicate") => Divider;
+  readonly #divider: (purpose: Purpose) => Divider;
   readonly #actions = new Map<TlaAction, Pieces<ActionSolver>>();
   readonly #predicates = new Map<Term, Pieces<CompiledFormula<boolean>>>();
 
@@ -35,21 +41,30 @@ export class Division {
     const judgeOf = (states: typeof sample) =>
       judges.getOrInsertComputed(states, () => judgesOf(program, splits, states));
     this.#program = program;
-    this.#divider = (kind) =>
-      new Divider(
+    this.#divider = (purpose) => {
+      const states = purpose === "action" ? actionSample : sample;
+      const kind = purpose === "predicate" ? purpose : "action";
+      return new Divider(
         program,
         splits,
-        divides ? judgeOf(kind === "action" ? actionSample : sample)(kind) : () => false,
+        divides ? judgeOf(states)(kind) : () => false,
+        purpose === "action",
       );
+    };
   }
 
   action(action: TlaAction): Pieces<ActionSolver> {
-    const { term, locals, rows } = action;
-    return this.#actions.getOrInsertComputed(action, () =>
-      this.#divider("action")
-        .action(term, { locals, rows })
-        .map((piece) => ({ ...piece, run: this.#program.compiler.solver(piece.term, piece.locals, "next") })),
-    );
+    return this.#actions.getOrInsertComputed(action, () => this.#divided(action, "action"));
+  }
+
+  forChoice(action: TlaAction): Pieces<ActionSolver> {
+    return this.#divided(action, "choice");
+  }
+
+  #divided({ term, locals, rows }: TlaAction, purpose: Purpose): Pieces<ActionSolver> {
+    return this.#divider(purpose)
+      .action(term, { locals, rows })
+      .map((piece) => ({ ...piece, run: this.#program.compiler.solver(piece.term, piece.locals, "next") }));
   }
 
   predicate(term: Term): Pieces<CompiledFormula<boolean>> {

@@ -37,12 +37,14 @@ export class Divider {
   readonly #program: Program;
   readonly #splits: readonly NumberedShape[];
   readonly #isWorth: Judge;
+  readonly #slicesMembers: boolean;
   #visits = 0;
 
-  constructor(program: Program, splits: readonly NumberedShape[], isWorth: Judge) {
+  constructor(program: Program, splits: readonly NumberedShape[], isWorth: Judge, slicesMembers: boolean) {
     this.#program = program;
     this.#splits = splits;
     this.#isWorth = isWorth;
+    this.#slicesMembers = slicesMembers;
   }
 
   /** Divides an action. `assignedMax` is an upper bound on the number of variables that are assigned before `term`. */
@@ -136,7 +138,7 @@ export class Divider {
     const sliced =
       bound.set &&
       (sliceOf(this.#splits, bound.set, example) ??
-        (term.binder === "\\E" ? memberSliceOf(this.#program, bound.set, example) : null));
+        (this.#slicesMembers ? memberSliceOf(this.#program, bound.set, example) : null));
     if (sliced === null) return null;
     const rows = table.rows.flatMap((row) => sliced.examples.map((one) => [...row, one]));
     const piece = around({ ...term, bounds: [{ ...bound, set: sliced.set }, ...others] });

@@ -3,12 +3,13 @@
 import type { SourceLocation } from "../../spec/call-site.ts";
 import { placing } from "../../spec/call-site.ts";
 import { AssertionFailure, UnsupportedError } from "../../spec/errors.ts";
+import type { ActionForm } from "../../spec/model/definitions.ts";
 import type { InitialWriter, TlaView } from "../../spec/model/front-end.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { type OfRun, takesStepsBeforeError } from "../../spec/model/ordered.ts";
 import type { StateView } from "../../spec/state/state.ts";
 import { takeOrderRead } from "../../spec/values/order-reads.ts";
-import type { CompiledFormula } from "../compile/compiler.ts";
+import type { ActionSolver, CompiledFormula } from "../compile/compiler.ts";
 import { Frame } from "../compile/frame.ts";
 import { attempt, BeyondLimits, FalseAssertion, NoValue, refusesSearch } from "../errors.ts";
 import { type NamedTerm, type Program, searchedIn } from "../program.ts";
@@ -25,7 +26,7 @@ import { itemsOf } from "../values/functions.ts";
 import { collectingMisses } from "../values/misses.ts";
 import { textOf } from "../values/text.ts";
 import { hasSymmetric, type TlaValue, tupleOf } from "../values/value.ts";
-import { Division } from "./division.ts";
+import { Division, type Pieces } from "./division.ts";
 import type { Piece } from "./pieces.ts";
 import { profileOf } from "./sampling-profile.ts";
 import { SlipTable } from "./slips.ts";
@@ -51,6 +52,7 @@ export class TlaModel {
   readonly encoding: Encoder;
   readonly #layout: PartLayout;
   readonly #division: Division;
+  readonly #forChoice = new Map<TlaAction, ActionForm>();
 
   constructor(model: Model, program: Program, { split = true, apart }: DeclareOptions) {
     this.model = model;
@@ -189,14 +191,30 @@ export class TlaModel {
   }
 
   #action(action: TlaAction): void {
-    const { name, parameters } = action;
-    const pieces = this.#division.action(action);
+    const { bindings, run } = this.#inPieces(action, this.#division.action(action));
+    this.model.action(
+      action.name,
+      Object.fromEntries(bindings.map(({ name, values }) => [name, values])),
+      run,
+    );
+  }
+
+  /** See `ActionDefinition.forChoice`. */
+  forChoice(action: TlaAction): ActionForm {
+    return this.#forChoice.getOrInsertComputed(action, () =>
+      this.#inPieces(action, this.#division.forChoice(action)),
+    );
+  }
+
+  #inPieces(action: TlaAction, pieces: Pieces<ActionSolver>): ActionForm {
+    const { parameters } = action;
     const choices = choicesOf(pieces, parameters.length);
     const columns = columnsOf(action).map((values, at) => [parameters[at], values] as const);
     if (choices.length > 1) columns.push([PIECE, choices]);
-    const ranges = Object.fromEntries(
-      columns.map(([key, values]) => [key, values.map((one) => this.toStored(one))]),
-    );
+    const bindings = columns.map(([name, values]) => ({
+      name,
+      values: values.map((one) => this.toStored(one)),
+    }));
     const valid = pieces.map((piece) => new Set(piece.rows.map((row) => codeOf(tupleOf(row)))));
     const calls = new WeakMap<object, ReturnType<typeof callOf>>();
     const callOf = (bound: Readonly<Record<string, unknown>>) => {
@@ -206,7 +224,8 @@ export class TlaModel {
       for (let n = 1; n < choice.length; n++) row.push(choice[n]);
       return { run: pieces[at].run, row, isValid: valid[at].has(codeOf(tupleOf(row))) };
     };
-    this.model.action(name, ranges, (state, bound) => {
+    const runInstance: ActionForm["run"] = (state, argument) => {
+      const bound = argument as Readonly<Record<string, unknown>>;
       const { run, row, isValid } = calls.getOrInsertComputed(bound, () => callOf(bound));
       if (!isValid) return null;
       const stepsFrom = (access: Access): StepWrites[] => {
@@ -221,7 +240,8 @@ export class TlaModel {
       const made = this.#evaluate(state, null, stepsFrom).map((step) => taken(this.#layout, state, step));
       const { level } = this.#layout;
       return level === null ? made : made.map((next) => next.set(level, state.get(level) + 1));
-    });
+    };
+    return { bindings, run: runInstance };
   }
 
   /**

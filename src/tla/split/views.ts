@@ -146,6 +146,11 @@ export function slice(set: LazyValue, buckets: FieldBuckets, example: TlaValue):
   return new FiniteSet(members(set).filter((member) => buckets.of(member) === bucket));
 }
 
+/** Returns `f[key]`, or a HOLE for it if that would read a part and cannot fail. So errors keep their order. */
+export function entryOrHole(f: LazyValue, key: LazyValue): LazyValue {
+  return f instanceof KeyedView && f.hasKey(force(key)) ? HOLE : apply(f, force(key));
+}
+
 /** Returns the function `changes`, with the value of `old` in place of each HOLE. A proxy's parts stay unread. */
 export function filledFrom(changes: LazyValue, old: LazyValue): LazyValue {
   const f = asMapping(changes);
