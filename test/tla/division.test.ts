@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { callsSoFar } from "../../src/engine/evaluation/call-frame.ts";
 import { instancesOf } from "../../src/engine/evaluation/instances.ts";
-import { differentStates } from "../../src/engine/step/choice.ts";
+import { differentStates, inChoiceOrder } from "../../src/engine/step/choice.ts";
 import { Stepper, type Successor } from "../../src/engine/step/stepper.ts";
 import { explore } from "../support/engine.ts";
 import type { TlaCase } from "./models.ts";
@@ -44,6 +44,7 @@ Next == UNCHANGED c /\ \E d \in {0, 2} : (\E p \in c : Add(p, d + 1)) \/ (\E p \
   const asWritten = "1000 0100 0010 2000 0200 0020 3000 0300 0030 4000 0400 0040";
   expect(shown(successors)).not.toBe(asWritten);
   expect(shown(differentStates(stepper, successors))).toBe(asWritten);
+  expect(shown(inChoiceOrder(stepper, [...successors]))).toBe(asWritten);
 });
 
 describe("a quantifier over a set that Init chooses", () => {

@@ -21,13 +21,15 @@ export function outcomeKey(
 
 /** Returns the first successor for each distinct next state and label, in the order in which `choice` counts them. */
 export function differentStates(stepper: Stepper, successors: readonly Successor[]): Successor[] {
-  const different = firstByKey(successors, (step) => outcomeKey(stepper, step));
-  return different.length > 1 && different[0].instance.action.forChoice !== undefined
-    ? sortedForChoice(stepper, different)
-    : different;
+  return inChoiceOrder(
+    stepper,
+    firstByKey(successors, (step) => outcomeKey(stepper, step)),
+  );
 }
 
-function sortedForChoice(stepper: Stepper, steps: readonly Successor[]): Successor[] {
+/** Sorts steps from one state into the order in which scenarios, scripts and paths count them. */
+export function inChoiceOrder(stepper: Stepper, steps: Successor[]): Successor[] {
+  if (steps.length < 2 || steps[0].instance.action.forChoice === undefined) return steps;
   const keyOf = (step: Successor): string => `${step.text} ${outcomeKey(stepper, step)}`;
   const actions = [...new Set(steps.map(({ instance }) => instance.action))];
   const order = instancesOf(actions.map((action) => ({ ...action, ...action.forChoice!() })))

@@ -8,7 +8,7 @@ import { BreadthFirstQueue } from "../../base/breadth-first.ts";
 import { firstByKey } from "../../base/maps.ts";
 import { plural } from "../../base/text/layout.ts";
 import { fnv } from "../../engine/parts/words.ts";
-import { differentInitialStates, outcomeKey, stepChoice } from "../../engine/step/choice.ts";
+import { differentInitialStates, inChoiceOrder, outcomeKey, stepChoice } from "../../engine/step/choice.ts";
 import { failedProperties, reachedAt } from "../../engine/step/evaluate.ts";
 import { findingsAt } from "../../engine/step/scenario.ts";
 import { argumentsOf } from "../../engine/step/step-text.ts";
@@ -83,6 +83,7 @@ export class ExploreSession {
   // These caches are keyed by objects in the Stepper's cache, so their entries are freed when it evicts them.
   readonly #choices = new WeakMap<readonly Successor[], readonly Successor[]>();
   readonly #steps = new WeakMap<Successor, TraceStep>();
+  readonly #takenLines = new WeakMap<Successor, string>();
   readonly #offers = new WeakMap<Successor, StepOption>();
   readonly #failures = new WeakMap<Successor | Parts, readonly Omit<EarlierFailure, "step">[]>();
   readonly #states = new WeakMap<Parts, ItfState>();
@@ -285,7 +286,9 @@ export class ExploreSession {
 
   /** Returns the digest of the initial state, and for each step the digests of its state and arguments, and its text. */
   #takenSteps({ states, made }: FollowedPath): string[] {
-    const steps = made.map((step) => `${this.#digestOf(step.parts)} ${argumentsDigest(step)} ${step.text}`);
+    const lineOf = (step: Successor): string =>
+      `${this.#digestOf(step.parts)} ${argumentsDigest(step)} ${step.text}`;
+    const steps = made.map((step) => this.#takenLines.getOrInsertComputed(step, lineOf));
     return states.length === 0 ? [] : [this.#digestOf(states[0]), ...steps];
   }
 
@@ -321,7 +324,9 @@ export class ExploreSession {
   #choicesAt(parts: Parts): readonly Successor[] {
     const { successors } = this.#stepper.expand(parts);
     const keyOf = (step: Successor): string => `${step.text}\n${outcomeKey(this.#stepper, step)}`;
-    return this.#choices.getOrInsertComputed(successors, () => firstByKey(successors, keyOf));
+    return this.#choices.getOrInsertComputed(successors, () =>
+      inChoiceOrder(this.#stepper, firstByKey(successors, keyOf)),
+    );
   }
 
   #stateOf(parts: Parts): ItfState {
