@@ -14,8 +14,8 @@ const FLAGS = [
   "--no-turbo-loop-peeling",
   // The first values of a search are all cached, so V8 would allocate all later ones in the old generation too.
   "--no-allocation-site-pretenuring",
-  // V8 tries a faster compiler first, so the slow one can wait forty times as long.
-  "--invocation-count-for-turbofan=120000",
+  // V8 tries a faster compiler first, so the slow one can wait twenty times as long.
+  "--invocation-count-for-turbofan=60000",
   // By default, even a tiny check would pay for a full collection.
   "--initial-old-space-size=64",
 ];
